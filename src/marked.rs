@@ -30,14 +30,12 @@ pub use Stretch as Found;
 
 impl Markers {
     /// Returns the markers of a cluster.
-    #[must_use]
     pub fn of(release: &Release) -> Self {
         let id = format!("rmq {}/{}", release.namespace, release.name);
         Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
     }
 
     /// Returns what is said when a text has no lines of the cluster to take out.
-    #[must_use]
     pub fn nothing_to_take_out(&self) -> Diagnostic {
         let message = say!("there are no lines of this cluster to take out: no line `{}`", self.begin);
         let help = "give the name and the namespace with which they were put in";
@@ -45,19 +43,16 @@ impl Markers {
     }
 
     /// Returns the first line.
-    #[must_use]
     pub fn begin(&self) -> &str {
         &self.begin
     }
 
     /// Returns the last line.
-    #[must_use]
     pub fn end(&self) -> &str {
         &self.end
     }
 
     /// Returns lines between the markers, each with this indentation and line end.
-    #[must_use]
     pub fn around(&self, lines: &[String], indent: &str, line_end: &str) -> String {
         let all = [&self.begin].into_iter().chain(lines).chain([&self.end]);
         all.flat_map(|line| [if line.is_empty() { "" } else { indent }, line, line_end]).collect()
@@ -101,7 +96,6 @@ impl Markers {
     }
 
     /// Finds the stretch of the cluster in a text.
-    #[must_use]
     pub fn find(&self, text: &str) -> Stretch {
         let mut open: Option<Range<usize>> = None;
         let mut whole: Option<Range<usize>> = None;
@@ -141,7 +135,6 @@ pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
 }
 
 /// Returns the line end of a text: that of its first line.
-#[must_use]
 pub fn line_end(text: &str) -> &'static str {
     match text.split_once('\n') {
         Some((first, _)) if first.ends_with('\r') => "\r\n",

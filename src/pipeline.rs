@@ -46,7 +46,6 @@ pub struct Manifests {
 
 impl Manifests {
     /// Returns what a person does next, as lines for a terminal.
-    #[must_use]
     pub fn next_steps(&self, typed: &Typed, language: Language) -> String {
         install::next_steps(&self.cluster, typed, language)
     }
@@ -67,7 +66,6 @@ pub struct ImageUse {
 ///
 /// # Diagnostics
 /// Those of [`values::load`], [`cluster::resolve`] and [`cluster::checks`]; RMQ020 when `only` selects nothing.
-#[must_use]
 pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, only: &[String]) -> Report<Manifests> {
     cluster(sources, inputs, release)
         .and_then(|cluster| selected(&cluster, only).map(|objects| Manifests { objects, cluster: Box::new(cluster) }))
@@ -77,7 +75,6 @@ pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, o
 ///
 /// # Diagnostics
 /// Those of patches, which can bring images.
-#[must_use]
 pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
     let patched = match cluster.patches.as_slice() {
         [] => Report::done(Vec::new()),
@@ -90,7 +87,6 @@ pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
 ///
 /// # Diagnostics
 /// Those of [`values::load`], [`cluster::resolve`] and [`cluster::checks`].
-#[must_use]
 pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let resolved = values::load(sources, inputs).and_then(|loaded| cluster::resolve(&loaded, release));
     let mut checked = resolved.and_then(|cluster| {
@@ -105,7 +101,6 @@ pub fn cluster(sources: &Sources, inputs: &[Input], release: &RequestedRelease) 
 ///
 /// # Diagnostics
 /// Those of [`cluster()`] that are more than a note.
-#[must_use]
 pub fn known(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Cluster> {
     let mut report = cluster(sources, inputs, release);
     report.diagnostics.retain(|found| found.severity > Severity::Info);

@@ -19,14 +19,12 @@ pub struct Span {
 
 impl Span {
     /// Returns the span from `start` to `end`; offsets past 4 GiB are cut to that size.
-    #[must_use]
     pub fn new(start: usize, end: usize) -> Self {
         let cut = |offset: usize| u32::try_from(offset).unwrap_or(u32::MAX);
         Self { start: cut(start), end: cut(end) }
     }
 
     /// Returns the span as a range that slices can be taken with.
-    #[must_use]
     pub fn range(self) -> std::ops::Range<usize> {
         self.start as usize..self.end as usize
     }
@@ -70,7 +68,6 @@ pub struct Source {
 
 impl Source {
     /// Returns the position of a byte offset; an offset past the end gives the position of the end.
-    #[must_use]
     pub fn position(&self, offset: u32) -> Position {
         let mut end = (offset as usize).min(self.text.len());
         while !self.text.is_char_boundary(end) {
@@ -94,7 +91,6 @@ pub struct Lines<'a> {
 
 impl<'a> Lines<'a> {
     /// Counts the lines of a text.
-    #[must_use]
     pub fn of(source: &'a Source) -> Self {
         let text = source.text.as_str();
         let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(newline, _)| newline + 1)).collect();
@@ -102,7 +98,6 @@ impl<'a> Lines<'a> {
     }
 
     /// Returns what [`Source::position`] returns.
-    #[must_use]
     pub fn position(&self, offset: u32) -> Position {
         let mut end = (offset as usize).min(self.text.len());
         while !self.text.is_char_boundary(end) {
@@ -122,7 +117,6 @@ pub struct Sources {
 
 impl Sources {
     /// Returns an empty list.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
@@ -135,13 +129,11 @@ impl Sources {
     }
 
     /// Returns the text with this number; that of a stranger is empty.
-    #[must_use]
     pub fn text(&self, id: SourceId) -> &str {
         self.get(id).map_or("", |source| &source.text)
     }
 
     /// Returns the text with this number and its name, if it is one of this list.
-    #[must_use]
     pub fn get(&self, id: SourceId) -> Option<&Source> {
         self.list.get(id.0 as usize)
     }
@@ -157,7 +149,6 @@ impl Sources {
     }
 
     /// Returns the bytes of a location, or nothing when it lies outside the text.
-    #[must_use]
     pub fn slice(&self, location: Location) -> Option<&str> {
         self.get(location.source)?.text.get(location.span.range())
     }

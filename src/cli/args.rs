@@ -35,7 +35,6 @@ Examples:
 Exit codes: 0 success, possibly with warnings; 1 `lint` or `survives` found a problem; 2 failure, with nothing on stdout.";
 
 /// Runs a call, the name of the program first, and returns its exit code.
-#[must_use]
 pub fn run(words: &[OsString], caller: Caller) -> u8 {
     if words.get(1).is_some_and(|word| word == commands::complete::NAME) {
         return exit_code(io::write_stdout(&commands::complete::answer(

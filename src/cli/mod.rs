@@ -33,7 +33,6 @@ pub struct Caller {
 
 impl Caller {
     /// Helm, for its plugin of this name.
-    #[must_use]
     pub fn helm(plugin: &str) -> Self {
         let namespace = io::variable("HELM_NAMESPACE").map(|namespace| namespace.to_string_lossy().into_owned());
         Self { program: format!("helm {plugin}"), helm_namespace: namespace }
@@ -41,7 +40,6 @@ impl Caller {
 }
 
 /// Runs the call of this process.
-#[must_use]
 pub fn main() -> ExitCode {
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if name(words.first()) == Some(POST_RENDERER) && words.get(1).is_none_or(|word| word != POST_RENDER) {

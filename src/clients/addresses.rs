@@ -44,7 +44,6 @@ pub struct AtNode {
 }
 
 /// Returns every address of a cluster: name servers, brokers, console, metrics.
-#[must_use]
 pub fn addresses(access: &Access) -> Vec<Address> {
     access.endpoints.iter().chain(&access.services).flat_map(|endpoint| of(access, endpoint)).collect()
 }

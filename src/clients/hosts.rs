@@ -25,7 +25,6 @@ words! {
 
 impl Os {
     /// Returns where its hosts file is.
-    #[must_use]
     pub fn path(self) -> &'static str {
         match self {
             Self::Linux | Self::Macos => "/etc/hosts",
@@ -104,7 +103,6 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
 /// # Diagnostics
 ///
 /// RMQ036 when one of the markers is alone, and as a note when there are no lines; RMQ007 for what is no hosts file.
-#[must_use]
 pub fn take_out(cluster: &Access, sources: &Sources, file: SourceId) -> Report<String> {
     let markers = Markers::of(&cluster.release);
     let text = match readable(sources, file) {

@@ -26,13 +26,11 @@ pub struct Console {
 
 impl Console {
     /// Returns true when people outside can open it.
-    #[must_use]
     pub fn is_outside(&self) -> bool {
         self.ingress.is_some() || *self.service != ServiceType::ClusterIp
     }
 
     /// Returns true when a client must stay at its Pod, because only that one knows of its login.
-    #[must_use]
     pub fn has_sessions(&self) -> bool {
         self.login != Login::Nobody && *self.replicas > 1
     }

@@ -5,13 +5,11 @@ use crate::values::Encryption;
 
 impl Cluster {
     /// Returns true when servers let nobody in without TLS.
-    #[must_use]
     pub fn refuses_plaintext(&self) -> bool {
         self.tls.as_ref().is_some_and(|tls| tls.mode == Encryption::Required)
     }
 
     /// Returns true when the parts of the cluster speak TLS among themselves.
-    #[must_use]
     pub fn speaks_tls(&self) -> bool {
         self.tls.as_ref().is_some_and(|tls| tls.mode != Encryption::Offered)
     }

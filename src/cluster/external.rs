@@ -21,14 +21,12 @@ pub struct External {
 
 impl External {
     /// Returns true when brokers are in the network of their nodes.
-    #[must_use]
     pub fn is_on_host_network(&self) -> bool {
         *self.exposure == Exposure::HostNetwork
     }
 
     /// Returns true when brokers dial each other where clients outside come in: a bare name leads to the Service of the
     /// namespace, any other advertised host to a node or a load balancer.
-    #[must_use]
     pub fn brokers_meet_outside(&self) -> bool {
         match *self.advertise {
             Advertised::Service => false,
@@ -38,7 +36,6 @@ impl External {
     }
 
     /// Returns where the load balancer of a Service is, as far as the values say it.
-    #[must_use]
     pub fn load_balancer_at(&self, service: &str) -> Option<Entrance> {
         let named = || (!self.domain.is_empty()).then(|| naming::outside(service, &self.domain));
         let address = self.load_balancer.addresses.get(service).cloned().or_else(named)?;

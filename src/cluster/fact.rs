@@ -20,31 +20,26 @@ pub struct Fact<T> {
 
 impl<T> Fact<T> {
     /// Returns a finding of this severity that points at the fact, or for a default at the section around it.
-    #[must_use]
     pub fn finding(&self, severity: Severity, code: Code, message: impl Into<Sentence>) -> Diagnostic {
         Diagnostic::new(severity, code, message).at(self.location.or(self.section)).path(self.field.clone())
     }
 
     /// Returns an error that points at the fact.
-    #[must_use]
     pub fn error(&self, code: Code, message: impl Into<Sentence>) -> Diagnostic {
         self.finding(Severity::Error, code, message)
     }
 
     /// Returns a warning that points at the fact.
-    #[must_use]
     pub fn warning(&self, code: Code, message: impl Into<Sentence>) -> Diagnostic {
         self.finding(Severity::Warning, code, message)
     }
 
     /// Returns an info that points at the fact.
-    #[must_use]
     pub fn info(&self, code: Code, message: impl Into<Sentence>) -> Diagnostic {
         self.finding(Severity::Info, code, message)
     }
 
     /// Returns another value that the same field says.
-    #[must_use]
     pub fn with<U>(&self, value: U) -> Fact<U> {
         Fact { value, field: self.field.clone(), location: self.location, section: self.section }
     }

@@ -3,7 +3,6 @@
 pub use crate::settings::format::Reference;
 
 /// Returns a reference at a mirror registry in place of its own registry; without a mirror, or at it, as it is.
-#[must_use]
 pub fn mirrored(registry: &str, reference: &str) -> String {
     let registry = registry.trim_end_matches('/');
     if registry.is_empty() || behind(registry, reference).is_some() {
@@ -14,7 +13,6 @@ pub fn mirrored(registry: &str, reference: &str) -> String {
 }
 
 /// Returns what follows a registry in a reference; nothing for one at another registry.
-#[must_use]
 pub fn behind<'a>(registry: &str, reference: &'a str) -> Option<&'a str> {
     reference.strip_prefix(registry)?.strip_prefix('/')
 }

@@ -24,7 +24,6 @@ words! {
 
 impl Listener {
     /// Returns true for a port that only members of the cluster use.
-    #[must_use]
     pub fn is_internal(self) -> bool {
         matches!(self, Self::Replication | Self::Raft | Self::Controller)
     }

@@ -72,7 +72,6 @@ pub struct Member {
 
 impl BrokerGroup {
     /// Returns the port over which its members copy messages, the same for all of them; nothing without copies.
-    #[must_use]
     pub fn copy_port(&self) -> Option<(Listener, u32)> {
         match self.replication {
             Replication::Controller | Replication::Replicated => Some((Listener::Replication, self.copy_port)),
@@ -82,14 +81,12 @@ impl BrokerGroup {
     }
 
     /// Returns the port of a member over which the others copy topics; nothing where there are no others.
-    #[must_use]
     pub fn topic_port(&self, member: &Member) -> Option<u32> {
         self.copy_port()?;
         ports::vip(u16::try_from(member.port).ok()?).map(u32::from)
     }
 
     /// Returns true when all members listen on the same port.
-    #[must_use]
     pub fn has_one_port(&self) -> bool {
         self.members.windows(2).all(|pair| matches!(pair, [a, b] if a.port == b.port))
     }

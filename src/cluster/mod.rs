@@ -125,7 +125,6 @@ pub struct Cluster {
 
 impl Cluster {
     /// Returns true when a controller runs inside each name server.
-    #[must_use]
     pub fn has_embedded_controllers(&self) -> bool {
         self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_none())
     }
@@ -133,7 +132,6 @@ impl Cluster {
     /// Returns the port at which the brokers of a group show their metrics, if they do.
     ///
     /// Brokers of several groups share the network of a node.
-    #[must_use]
     pub fn metrics_port(&self, group: &BrokerGroup) -> Option<u32> {
         let Metrics::Brokers(port) = &self.metrics else { return None };
         Some(u32::from(*port) + if self.external.is_on_host_network() { group.index } else { 0 })

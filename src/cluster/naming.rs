@@ -21,7 +21,6 @@ pub const CONTENT_HASH_LENGTH: usize = 6;
 macro_rules! suffixed {
     ($($(#[doc = $doc:literal])+ $name:ident = $suffix:literal;)+) => {$(
         $(#[doc = $doc])+
-        #[must_use]
         pub fn $name(release: &str) -> String {
             [release, $suffix].concat()
         }
@@ -52,7 +51,6 @@ suffixed! {
 }
 
 /// Returns the StatefulSet of one broker group; the first group has no number.
-#[must_use]
 pub fn broker_group(release: &str, group: u32) -> String {
     match group {
         0 => format!("{release}-broker"),
@@ -61,13 +59,11 @@ pub fn broker_group(release: &str, group: u32) -> String {
 }
 
 /// Returns the Pod of a StatefulSet.
-#[must_use]
 pub fn pod(stateful_set: &str, ordinal: u32) -> String {
     format!("{stateful_set}-{ordinal}")
 }
 
 /// Returns the headless Service that gives the Pods of a StatefulSet their DNS names.
-#[must_use]
 pub fn headless(stateful_set: &str) -> String {
     format!("{stateful_set}-headless")
 }
@@ -75,56 +71,47 @@ pub fn headless(stateful_set: &str) -> String {
 /// Returns the ConfigMap of a StatefulSet; `kind` is empty, or a mode that cannot change while its Pods run.
 ///
 /// The API server refuses such a change of the StatefulSet, so its Pods must keep their own files.
-#[must_use]
 pub fn config(stateful_set: &str, kind: &str) -> String {
     let separator = if kind.is_empty() { "" } else { "-" };
     format!("{stateful_set}-config{separator}{kind}")
 }
 
 /// Returns the smoke test's Job: a Job cannot be changed, so its content is part of its name.
-#[must_use]
 pub fn smoke_test(release: &str, content_hash: &str) -> String {
     format!("{release}-smoke-test-{content_hash}")
 }
 
 /// Returns the Job that makes topics, named in the same way.
-#[must_use]
 pub fn topics(release: &str, content_hash: &str) -> String {
     format!("{release}-topics-{content_hash}")
 }
 
 /// Returns the claim that a StatefulSet makes for one Pod.
-#[must_use]
 pub fn claim(template: &str, pod: &str) -> String {
     format!("{template}-{pod}")
 }
 
 /// Returns the local volume of one broker; volumes belong to no namespace, so their names carry it.
-#[must_use]
 pub fn local_volume(namespace: &str, pod: &str) -> String {
     format!("{namespace}-{pod}-store")
 }
 
 /// Returns the DNS name that a headless Service gives a Pod.
-#[must_use]
 pub fn pod_fqdn(pod: &str, headless: &str, namespace: &str, cluster_domain: &str) -> String {
     format!("{pod}.{headless}.{namespace}.svc.{cluster_domain}")
 }
 
 /// Returns the DNS name of a Service.
-#[must_use]
 pub fn service_fqdn(service: &str, namespace: &str, cluster_domain: &str) -> String {
     format!("{service}.{namespace}.svc.{cluster_domain}")
 }
 
 /// Returns the name under which clients outside know a Pod.
-#[must_use]
 pub fn outside(pod: &str, domain: &str) -> String {
     if domain.is_empty() { pod.to_owned() } else { format!("{pod}.{domain}") }
 }
 
 /// Returns the folder of one Pod on its node.
-#[must_use]
 pub fn node_folder(path: &str, namespace: &str, pod: &str) -> String {
     format!("{}/{namespace}/{pod}", path.trim_end_matches('/'))
 }

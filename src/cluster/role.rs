@@ -14,19 +14,16 @@ macro_rules! roles {
             pub const ALL: &'static [Self] = &[$(Self::$role),+];
 
             /// Returns the word for messages.
-            #[must_use]
             pub fn word(self) -> &'static str {
                 match self { $(Self::$role => $word,)+ }
             }
 
             /// Returns the value of the label `app.kubernetes.io/component`, which `--only` takes too.
-            #[must_use]
             pub fn label(self) -> &'static str {
                 match self { $(Self::$role => $label,)+ }
             }
 
             /// Returns the section of the values that is about it.
-            #[must_use]
             pub fn section(self) -> &'static str {
                 match self { $(Self::$role => $section,)+ }
             }

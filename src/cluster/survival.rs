@@ -189,13 +189,11 @@ fn spare(fates: &mut [(Case<'_>, Fate)], gone: &Gone) -> Known<()> {
 
 impl Outcome {
     /// Returns true when messages are taken and none is missing.
-    #[must_use]
     pub fn is_survived(&self) -> bool {
         self.sending == Sending::GoesOn && self.messages == Messages::Kept && self.cut_off.is_empty()
     }
 
     /// Returns the usual pause. It was measured only for controller mode as `rmq` renders it.
-    #[must_use]
     pub fn usual_pause(&self, model: &Model) -> Option<u32> {
         let is_measured = model.road == Road::Values && model.brokers.iter().all(|one| one.is_in(Mode::Controller));
         USUAL.iter().find(|(most, _)| is_measured && *most == self.pause).map(|(_, usual)| *usual)
@@ -379,7 +377,6 @@ impl Model {
     }
 
     /// Returns true for the name of a node or a Pod.
-    #[must_use]
     pub fn has(&self, name: &str) -> bool {
         self.names().any(|known| known == name)
     }

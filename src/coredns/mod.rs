@@ -34,13 +34,11 @@ words! {
 
 impl Strategy {
     /// Returns the one that the values ask for.
-    #[must_use]
     pub fn of(cluster: &Access) -> Option<Self> {
         Self::parse(cluster.dns_strategy.word())
     }
 
     /// Returns the one that the values ask for, else that with hosts lines.
-    #[must_use]
     pub fn of_values(cluster: &Access) -> Self {
         Self::of(cluster).unwrap_or(Self::Hosts)
     }

@@ -45,19 +45,16 @@ const GONE: [(&str, &str, &str); 8] = [
 ];
 
 /// Returns true for a plugin of CoreDNS itself.
-#[must_use]
 pub fn is_plugin(word: &str) -> bool {
     PLUGINS.split(' ').any(|known| known == word)
 }
 
 /// Returns a finding on a plugin that CoreDNS itself does not have.
-#[must_use]
 pub fn plugin(word: &str) -> Option<Diagnostic> {
     unknown(word, word, &say!("plugin `{}`", word), PLUGINS)
 }
 
 /// Returns a finding on an option that a plugin of CoreDNS itself does not take.
-#[must_use]
 pub fn option(plugin: &str, word: &str) -> Option<Diagnostic> {
     let known = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
     unknown(word, &format!("{plugin} {word}"), &say!("option `{}` in `{}`", word, plugin), known)

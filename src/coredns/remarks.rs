@@ -11,7 +11,6 @@ const PUBLIC: [&str; 24] = [
 ];
 
 /// Returns findings on the names of a cluster, for a command that makes the cluster DNS answer them.
-#[must_use]
 pub fn remarks(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &cluster.external.domain;
     let found = if domain.is_empty() { vec![single_label(cluster)] } else { of_domain(cluster, strategy) };
@@ -19,7 +18,6 @@ pub fn remarks(cluster: &Access, strategy: Strategy) -> Diagnostics {
 }
 
 /// Returns the same with the reminder of [`node_local`].
-#[must_use]
 pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let mut found = remarks(cluster, strategy);
     if !found.has_errors() {
@@ -37,7 +35,6 @@ Afterwards:
 ";
 
 /// Returns a reminder that `NodeLocal` `DNSCache` needs the names too; `command` is the one that adds them.
-#[must_use]
 pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
     let message = say!(
         "NodeLocal DNSCache would not ask CoreDNS for these names, as they lie outside of `{}`",

@@ -15,7 +15,6 @@ pub struct Edit<'a> {
 
 impl Diagnostic {
     /// Returns what the help tells to set: it begins with ``set `FIELD: VALUE` `` then.
-    #[must_use]
     pub fn edit(&self) -> Option<Edit<'_>> {
         let (said, _) = self.help.as_deref()?.strip_prefix("set `")?.split_once('`')?;
         let (field, value) = said.split_once(": ")?;

@@ -69,7 +69,6 @@ pub struct Diagnostic {
 
 impl Diagnostic {
     /// Returns a finding with this severity and nothing else yet.
-    #[must_use]
     pub fn new(severity: Severity, code: Code, message: impl Into<Sentence>) -> Self {
         let message = message.into();
         Self {
@@ -87,19 +86,16 @@ impl Diagnostic {
     }
 
     /// Returns an error.
-    #[must_use]
     pub fn error(code: Code, message: impl Into<Sentence>) -> Self {
         Self::new(Severity::Error, code, message)
     }
 
     /// Returns a warning.
-    #[must_use]
     pub fn warning(code: Code, message: impl Into<Sentence>) -> Self {
         Self::new(Severity::Warning, code, message)
     }
 
     /// Returns an info.
-    #[must_use]
     pub fn info(code: Code, message: impl Into<Sentence>) -> Self {
         Self::new(Severity::Info, code, message)
     }
@@ -173,7 +169,6 @@ pub struct Diagnostics {
 
 impl Diagnostics {
     /// Returns an empty list.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
@@ -189,13 +184,11 @@ impl Diagnostics {
     }
 
     /// Returns true when at least one finding is an error.
-    #[must_use]
     pub fn has_errors(&self) -> bool {
         self.list.iter().any(|diagnostic| diagnostic.severity == Severity::Error)
     }
 
     /// Returns true when there is no finding.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
@@ -240,25 +233,21 @@ pub struct Report<T> {
 
 impl<T> Report<T> {
     /// Returns a result without findings.
-    #[must_use]
     pub fn done(value: T) -> Self {
         Self { value: Some(value), diagnostics: Diagnostics::new() }
     }
 
     /// Returns findings without a result.
-    #[must_use]
     pub fn failed(found: impl Into<Diagnostics>) -> Self {
         Self { value: None, diagnostics: found.into() }
     }
 
     /// Changes the result, if there is one.
-    #[must_use]
     pub fn map<U>(self, change: impl FnOnce(T) -> U) -> Report<U> {
         Report { value: self.value.map(change), diagnostics: self.diagnostics }
     }
 
     /// Goes on from the result, if there is one; what was found before stays.
-    #[must_use]
     pub fn and_then<U>(self, next: impl FnOnce(T) -> Report<U>) -> Report<U> {
         match self.value {
             Some(value) => next(value).after(self.diagnostics),
@@ -267,7 +256,6 @@ impl<T> Report<T> {
     }
 
     /// Goes on from the result, if there is one, with what either works or fails.
-    #[must_use]
     pub fn try_map<U>(self, next: impl FnOnce(T) -> Result<U, Diagnostics>) -> Report<U> {
         self.and_then(|value| next(value).into())
     }

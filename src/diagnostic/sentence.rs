@@ -31,7 +31,6 @@ pub enum Gap {
 
 impl Sentence {
     /// Fills the gaps of a sentence; a secret between backticks is masked.
-    #[must_use]
     pub fn new(template: &'static str, gaps: Vec<Gap>) -> Self {
         let mut pieces = template.split("{}");
         let mut english = pieces.next().unwrap_or_default().to_owned();
@@ -56,19 +55,16 @@ impl Sentence {
     }
 
     /// Returns the sentence with `{}` for each gap.
-    #[must_use]
     pub fn template(&self) -> &str {
         self.template.unwrap_or(&self.english)
     }
 
     /// Returns the sentence in English.
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.english
     }
 
     /// Returns what stands in the gaps.
-    #[must_use]
     pub fn gaps(&self) -> &[Gap] {
         &self.gaps
     }

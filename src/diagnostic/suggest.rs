@@ -3,7 +3,6 @@
 /// Returns the candidate that is most like `word`, if one is near enough to be a slip of the keyboard.
 ///
 /// Case counts half, a swap of neighbours counts once, and at most a third of the word may differ.
-#[must_use]
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let limit = (word.chars().count() * 2 / 3).clamp(2, 8);
     candidates

@@ -11,7 +11,6 @@ pub(super) const FILENAME: &str = "postrenderer.helm.sh/postrender-filename";
 const SOURCE: &str = "# Source: ";
 
 /// Returns the place of a template that has written no object, in a text without any: everything in it is switched off.
-#[must_use]
 pub fn switched_off(text: &str) -> Option<Range<usize>> {
     only_if(is_empty(text.as_bytes()))?;
     let start = text.find(SOURCE)?;
@@ -33,7 +32,6 @@ impl Origin {
     pub const FILENAME: &'static str = FILENAME;
 
     /// Returns what the text and the tree of a document say.
-    #[must_use]
     pub fn of(document: &Document<'_>, node: &Node) -> Self {
         let is_head = |line: &&str| line.is_empty() || line.starts_with('#') || line.starts_with("---");
         // A comment ends where Kubernetes ends its line: what stands behind would become keys of the output.
@@ -45,13 +43,11 @@ impl Origin {
     }
 
     /// Returns the path of the template, from whichever Helm.
-    #[must_use]
     pub fn template(&self) -> Option<&str> {
         self.filename.as_deref().or(self.source.as_deref())
     }
 
     /// Returns the path of the chart: a subchart has the path of its parent before its own, `PARENT/charts/CHART`.
-    #[must_use]
     pub fn chart(&self) -> Option<&str> {
         self.template().map(|path| path.split_once("/templates/").map_or(path, |(chart, _)| chart))
     }

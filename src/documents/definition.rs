@@ -11,7 +11,6 @@ const PODS: [&str; 3] = ["containers", "jobTemplate", "template"];
 /// Returns true for a document that is nothing but a `CustomResourceDefinition`, whatever its texts say.
 ///
 /// Only the plain layout counts, in which every field of the first two levels begins a line of its own.
-#[must_use]
 pub fn is_definition(document: &str) -> bool {
     let Some(kind) = memmem::find(document.as_bytes(), KIND.as_bytes()) else { return false };
     let is_line = document.get(..kind).is_some_and(|before| before.is_empty() || before.ends_with('\n'));

@@ -20,13 +20,11 @@ pub struct Written<'a> {
 
 impl Written<'_> {
     /// Returns the new bytes of the document, without the separator line before it.
-    #[must_use]
     pub fn content(&self) -> String {
         edit::apply(self.document.content(), &self.edits)
     }
 
     /// Returns what is replaced, in bytes of the stream, in order and apart from each other.
-    #[must_use]
     pub fn into_edits(self) -> Vec<Edit> {
         let start = self.document.location().span.range().start;
         self.edits.into_iter().map(|(range, new)| (range.start + start..range.end + start, new)).collect()

@@ -57,7 +57,6 @@ impl Encoding {
     }
 
     /// Returns what stands before the text.
-    #[must_use]
     pub fn mark(self) -> &'static [u8] {
         match self.form {
             _ if !self.is_marked => b"",
@@ -68,7 +67,6 @@ impl Encoding {
     }
 
     /// Returns the bytes of a part of the text.
-    #[must_use]
     pub fn encode(self, text: &str) -> Cow<'_, [u8]> {
         match self.form {
             Form::Utf8 => text.as_bytes().into(),
@@ -157,7 +155,6 @@ fn within(text: &str) -> Option<usize> {
 }
 
 /// Returns the bytes of a text for whoever looks for words in ASCII: they stand together, whatever the encoding.
-#[must_use]
 pub fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
     let encoding = Encoding::of(bytes);
     let (units, _) = bytes.get(encoding.mark().len()..).unwrap_or_default().as_chunks();
@@ -178,7 +175,6 @@ fn without_nul(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
 }
 
 /// Returns true for a character that stands in for a byte.
-#[must_use]
 pub fn is_stand_in(character: char) -> bool {
     replaced(character).is_some()
 }

@@ -35,7 +35,6 @@ pub struct Object<'a> {
 /// Returns the objects of a document, in order; nothing for a document that holds none.
 ///
 /// Whatever has a list under `items` is a list of objects, whatever its kind: so does Kubernetes read it.
-#[must_use]
 pub fn objects(document: &Node) -> Vec<Object<'_>> {
     let mut found = Vec::new();
     let mut open = vec![(document, FieldPath::root())];
@@ -56,7 +55,6 @@ pub fn objects(document: &Node) -> Vec<Object<'_>> {
 
 impl Identity {
     /// Returns what an object says it is.
-    #[must_use]
     pub fn of(object: &Node) -> Self {
         let metadata = object.get("metadata");
         let text = |node: Option<&Node>| node.and_then(Node::as_str).map(str::to_owned);
@@ -69,20 +67,17 @@ impl Identity {
     }
 
     /// Returns all of it in one text, to look it up by: sets of texts are in the modules anyway.
-    #[must_use]
     pub fn key(&self) -> String {
         let namespace = self.namespace.as_deref().unwrap_or("\n");
         [&self.api_version, &self.kind, namespace, &self.name].join("\n")
     }
 
     /// Returns true for an object of this kind in one of the built-in groups, whatever its version.
-    #[must_use]
     pub fn is_kind(&self, group: &str, kind: &str) -> bool {
         self.kind == kind && self.group() == group
     }
 
     /// Returns the API group; empty for the core group.
-    #[must_use]
     pub fn group(&self) -> &str {
         self.api_version.split_once('/').map_or("", |(group, _)| group)
     }

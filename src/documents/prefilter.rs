@@ -23,7 +23,6 @@ const PART: usize = 128 << 10;
 const SCRIPTS: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
 
 /// Returns true when no document of a stream can concern RocketMQ, in any spelling that YAML allows.
-#[must_use]
 pub fn is_foreign(stream: &[u8]) -> bool {
     let words = WORDS.map(memmem::Finder::new);
     let group = memmem::Finder::new(resource_list::GROUP);
@@ -67,7 +66,6 @@ const SETTINGS: [&str; 23] = [
 ];
 
 /// Returns true when a config file of RocketMQ can stand in a stream, by whatever name.
-#[must_use]
 pub fn has_settings(stream: &[u8]) -> bool {
     let words = SETTINGS.map(memmem::Finder::new);
     parts(stream.len()).any(|part| {
@@ -85,7 +83,6 @@ fn parts(length: usize) -> impl Iterator<Item = Range<usize>> {
 /// Returns true when a document that cannot be read may pass as it is: nothing in it looks like RocketMQ.
 ///
 /// Comments do not count: the `# Source:` of Helm begins with the name of the chart.
-#[must_use]
 pub fn is_passable(document: &str) -> bool {
     let lines = document.split_inclusive(yaml::is_break).map(|line| if line.starts_with('#') { "#\n" } else { line });
     is_foreign(lines.collect::<String>().as_bytes())

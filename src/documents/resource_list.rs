@@ -45,14 +45,12 @@ pub struct File {
 }
 
 /// Returns the list that a stream consists of, empty documents aside; nothing for any other stream.
-#[must_use]
 pub fn resource_list(source: SourceId, stream: &str) -> Option<ResourceList<'_>> {
     memmem::find(stream.as_bytes(), KIND.as_bytes())?;
     resource_list_of(&split(source, stream).ok()?)
 }
 
 /// Returns the list that documents consist of, empty ones aside; nothing for any others.
-#[must_use]
 pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'a>> {
     let word = memmem::Finder::new(KIND);
     if !documents.iter().any(|document| word.find(document.content().as_bytes()).is_some()) {
@@ -69,7 +67,6 @@ pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'
 }
 
 /// Returns the stream with these `results` in its list; nothing when it is no list, or cannot be changed.
-#[must_use]
 pub fn with_results(stream: &str, results: Node) -> Option<String> {
     let documents = split(Sources::new().add("", ""), stream).ok()?;
     let list = resource_list_of(&documents)?;
@@ -84,26 +81,22 @@ pub fn with_results(stream: &str, results: Node) -> Option<String> {
 
 impl ResourceList<'_> {
     /// Returns the items.
-    #[must_use]
     pub fn items(&self) -> &[Node] {
         self.node.items("items")
     }
 
     /// Returns what the function is given to work by.
-    #[must_use]
     pub fn function_config(&self) -> Option<&Node> {
         self.node.get("functionConfig").filter(|config| config.value != Value::Null)
     }
 
     /// Returns the place of an item.
-    #[must_use]
     pub fn place(index: usize) -> FieldPath {
         FieldPath::root().key("items").index(index)
     }
 }
 
 /// Returns true for the configuration of a tool: it stays in the list, and nobody applies it.
-#[must_use]
 pub fn is_local(item: &Node) -> bool {
     let is_marked = |(name, want): &(&str, Option<&str>)| match annotation(item, name) {
         Some(found) => want.is_none_or(|want| want == found),
@@ -113,7 +106,6 @@ pub fn is_local(item: &Node) -> bool {
 }
 
 /// Returns where an item was read from, as far as the orchestrator says.
-#[must_use]
 pub fn file(item: &Node) -> Option<File> {
     let first = |names: [&str; 2]| names.into_iter().find_map(|name| annotation(item, name));
     let path = first(PATHS)?.to_owned();
@@ -121,7 +113,6 @@ pub fn file(item: &Node) -> Option<File> {
 }
 
 /// Returns true for an annotation that belongs to the item of a list, whatever stands in it.
-#[must_use]
 pub fn is_bookkeeping(annotation: &str) -> bool {
     annotation.split_once('/').is_some_and(|(domain, _)| BOOKKEEPING.contains(&domain))
 }

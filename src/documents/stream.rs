@@ -29,7 +29,6 @@ pub fn split(source: SourceId, stream: &str) -> Result<Vec<Document<'_>>, Diagno
 }
 
 /// Returns true when a stream holds nothing but blank lines, comments and separators.
-#[must_use]
 pub fn is_empty(stream: &[u8]) -> bool {
     let is_blank = |text: &[u8]| matches!(text.trim_ascii_start(), [] | [b'#', ..]);
     let says_nothing = |line: &[u8]| {
@@ -41,7 +40,6 @@ pub fn is_empty(stream: &[u8]) -> bool {
 }
 
 /// Returns true when no document of a stream is an object, as when an error message was piped in.
-#[must_use]
 pub fn is_without_objects(stream: &[u8]) -> bool {
     // Nearly every stream has one of these near its start.
     let is_json = stream.trim_ascii_start().starts_with(b"{");
@@ -60,7 +58,6 @@ pub fn is_without_objects(stream: &[u8]) -> bool {
 }
 
 /// Returns true for a document that says what it is, or what its items are. Values do not.
-#[must_use]
 pub fn is_manifest(document: &Node) -> bool {
     let has = |key| document.get(key).is_some_and(|value| value.value != Value::Null);
     KEYS.into_iter().chain(["items"]).any(has)
@@ -99,37 +96,31 @@ impl<'a> Document<'a> {
     }
 
     /// Returns its bytes with the separator line before it.
-    #[must_use]
     pub fn whole(&self) -> &'a str {
         self.slice(self.chunk.whole)
     }
 
     /// Returns the separator line before it.
-    #[must_use]
     pub fn lead(&self) -> &'a str {
         self.slice(Span { start: self.chunk.whole.start, end: self.chunk.content.start })
     }
 
     /// Returns the bytes that are read as YAML.
-    #[must_use]
     pub fn content(&self) -> &'a str {
         self.slice(self.chunk.content)
     }
 
     /// Returns the place of its bytes with the separator line.
-    #[must_use]
     pub fn span(&self) -> Span {
         self.chunk.whole
     }
 
     /// Returns the place of the bytes that are read as YAML.
-    #[must_use]
     pub fn location(&self) -> Location {
         Location { source: self.source, span: self.chunk.content }
     }
 
     /// Returns true when a separator line stands before it.
-    #[must_use]
     pub fn is_separated(&self) -> bool {
         self.chunk.separated
     }

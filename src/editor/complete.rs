@@ -40,7 +40,6 @@ pub struct Completions {
 }
 
 /// Returns what may stand at a byte of a text, which may be broken; nothing when that is not known.
-#[must_use]
 pub fn complete(text: &str, offset: usize) -> Option<Completions> {
     let document = document_around(text, offset)?;
     let found = complete_in(text.get(document.clone())?, offset - document.start)?;

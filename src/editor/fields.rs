@@ -46,7 +46,6 @@ pub struct FieldInfo {
 }
 
 /// Returns every field, in the order of the table.
-#[must_use]
 pub fn fields() -> Vec<FieldInfo> {
     all(ROOT)
 }

@@ -34,7 +34,6 @@ pub struct Hover {
 }
 
 /// Returns what the key at a byte of a text is for, which may be broken; nothing when no known key is there.
-#[must_use]
 pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     let document = document_around(text, offset)?;
     let found = hover_in(text.get(document.clone())?, offset - document.start)?;

@@ -151,7 +151,6 @@ const ENOUGH: usize = 2;
 
 impl ConfigMap {
     /// Reads a `ConfigMap`.
-    #[must_use]
     pub fn of(place: Place, identity: Identity, node: &Node) -> Self {
         let entries = |field: &str| node.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let text = |field: &'static str, entry: &crate::yaml::Entry, value: String| {
@@ -180,7 +179,6 @@ const BINARY: &str = "binaryData";
 
 impl ConfigText {
     /// Takes a text with its name; `text` says where it stands.
-    #[must_use]
     pub fn new(key: &str, text: Fact<String>) -> Self {
         Self { key: key.to_owned(), text, content: OnceLock::new() }
     }
@@ -197,7 +195,6 @@ impl ConfigText {
     }
 
     /// Returns the settings of a file that has them in lines.
-    #[must_use]
     pub fn settings(&self) -> &[Setting] {
         match self.content() {
             Content::Properties(settings) => settings,
@@ -217,7 +214,6 @@ impl ConfigText {
     }
 
     /// Returns each key with its line, counted from 1, and its value.
-    #[must_use]
     pub fn lines(&self) -> Vec<(usize, String, String)> {
         let node = match self.content() {
             Content::Properties(settings) => {
@@ -245,13 +241,11 @@ impl ConfigText {
     }
 
     /// Returns true for a text out of `binaryData`: nobody writes one of these by hand.
-    #[must_use]
     pub fn is_binary(&self) -> bool {
         self.text.field.starts_with(BINARY)
     }
 
     /// Returns the part whose file this is, with the keys that tell it.
-    #[must_use]
     pub fn telling_keys(&self) -> Option<(Role, Vec<String>)> {
         let keys = self.keys();
         let of_role = |(role, telling): &(Role, &[&str])| {
@@ -267,7 +261,6 @@ impl ConfigText {
 
 impl Found {
     /// Returns a config file.
-    #[must_use]
     pub fn file(&self, id: FileId) -> Option<&ConfigText> {
         if id == FileId::SHIPPED {
             return Some(&SHIPPED);
@@ -276,13 +269,11 @@ impl Found {
     }
 
     /// Returns what a file says of a key, as the program reads it: the last entry counts.
-    #[must_use]
     pub fn setting(&self, id: FileId, key: &str) -> Option<String> {
         self.file(id)?.get(key)
     }
 
     /// Returns what every Pod of a part is told about a key; nothing when they differ or when it is not known.
-    #[must_use]
     pub fn common_setting(&self, part: &Part, key: &str) -> Option<String> {
         let Config::Files(files) = &part.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));

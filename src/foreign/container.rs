@@ -164,7 +164,6 @@ impl Container {
     }
 
     /// Returns true for an official image, and for a copy of one under the same name.
-    #[must_use]
     pub fn is_copy(&self) -> bool {
         self.image.as_ref().is_some_and(|image| image.is_official() || image.name == "rocketmq")
     }
@@ -205,7 +204,6 @@ impl Container {
     }
 
     /// Returns the folder in which a program starts: where the container does, or where its command has gone before.
-    #[must_use]
     pub fn folder(&self, program: &Program) -> Option<String> {
         let line = self.start.line.as_ref().map_or("", |line| &line.text);
         let commands = shell::read(line).commands;

@@ -29,7 +29,6 @@ pub fn entries(found: &Found, sources: &Sources, part: &Part) -> Known<Vec<Confi
 }
 
 /// Returns what one config file sets.
-#[must_use]
 pub fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
     let text = &file.text;
     let lines = text.location.map(|whole| lines(sources, whole)).unwrap_or_default();

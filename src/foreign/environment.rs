@@ -90,7 +90,6 @@ impl Environment {
     }
 
     /// Returns a variable.
-    #[must_use]
     pub fn get(&self, name: &str) -> Option<&Variable> {
         self.variables.iter().rfind(|variable| variable.name == name)
     }
@@ -101,13 +100,11 @@ impl Environment {
     }
 
     /// Returns true when one of its texts holds one of these.
-    #[must_use]
     pub fn mentions(&self, words: &[&str]) -> bool {
         self.texts().any(|text| words.iter().any(|word| text.contains(word)))
     }
 
     /// Returns true when one of its texts refers to a variable.
-    #[must_use]
     pub fn uses(&self, name: &str) -> bool {
         self.texts().any(|text| refers_to(text, name))
     }
@@ -142,14 +139,12 @@ impl Environment {
 
 impl Variable {
     /// Returns its value, which is empty where manifests do not tell it.
-    #[must_use]
     pub fn text(&self) -> &str {
         self.value.as_ref().map_or("", |value| value)
     }
 }
 
 /// Returns true for a text with `$NAME`, `${NAME}` or `$(NAME)` in it.
-#[must_use]
 pub fn refers_to(text: &str, name: &str) -> bool {
     let is_part = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
     let mut references = text.split('$').skip(1).map(|rest| rest.trim_start_matches(['{', '(']));

@@ -71,7 +71,6 @@ pub enum Verdict {
 }
 
 /// Weighs the signs of one container.
-#[must_use]
 pub fn weigh(evidence: &[Evidence]) -> Verdict {
     let strong = evidence.iter().filter(|sign| sign.weight == Weight::Strong).filter_map(|sign| sign.role);
     let mut certain: Vec<Role> = Vec::new();

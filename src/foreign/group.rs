@@ -33,7 +33,6 @@ pub enum Membership {
 
 impl Found {
     /// Returns to which groups the Pods of a broker belong.
-    #[must_use]
     pub fn membership(&self, broker: &Part, workload: &Workload) -> Membership {
         if self.lists_its_peers(broker, workload) {
             return Membership::Together(workload.identity.key());
@@ -70,7 +69,6 @@ impl Found {
     }
 
     /// Returns true for a broker that follows a master, as far as its file or its variables say so.
-    #[must_use]
     pub fn is_replica(&self, broker: &Part, ordinal: u32) -> bool {
         let setting = |key| {
             let told = broker.told(key).map(str::to_owned);
@@ -120,7 +118,6 @@ impl Found {
     }
 
     /// Returns true when name servers take all Pods of a broker for one: nothing gives each a name or an id of its own.
-    #[must_use]
     pub fn is_repeated(&self, broker: &Part, workload: &Workload) -> bool {
         let Config::Files(files) = &broker.config else { return false };
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
@@ -137,7 +134,6 @@ impl Found {
     /// Returns the groups of which several of these workloads hold brokers; workloads with several groups come often.
     ///
     /// Workloads whose groups nothing tells are taken together: they may hold members of one.
-    #[must_use]
     pub fn spread(&self, is_meant: impl Fn(&Workload) -> bool) -> Vec<Spread<'_>> {
         let mut groups: BTreeMap<GroupKey, Vec<&Workload>> = BTreeMap::new();
         for part in self.parts.iter().filter(|part| self.runs_broker(part)) {

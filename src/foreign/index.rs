@@ -211,7 +211,6 @@ impl Found {
     }
 
     /// Returns true when something in a document is of RocketMQ, or can belong to it.
-    #[must_use]
     pub fn is_in(&self, document: usize) -> bool {
         fn has<T>(all: &[T], document: usize, of: impl Fn(&T) -> &Place) -> bool {
             let number = all.partition_point(|thing| of(thing).document < document);
@@ -241,7 +240,6 @@ impl Found {
     }
 
     /// Returns what the selector by which a workload knows its Pods counts.
-    #[must_use]
     pub fn counted(&self, workload: &Workload) -> Counted<'_> {
         let Some(selector) = &workload.selector else { return Counted::default() };
         let key = (workload.identity.namespace.clone(), selector.clone());
@@ -261,14 +259,12 @@ impl Found {
     }
 
     /// Returns the `ConfigMap` of this name that Pods of the workload mount: of two the last, as for the API server.
-    #[must_use]
     pub fn config_map(&self, workload: &Workload, name: &str) -> Option<&ConfigMap> {
         let maps = self.index().config_maps.of(near(&workload.identity), [name.to_owned()]);
         self.config_maps.get(maps.greatest()?)
     }
 
     /// Returns the `ConfigMap` at this place, with its number.
-    #[must_use]
     pub fn config_map_at(&self, place: &Place) -> Option<(usize, &ConfigMap)> {
         at(&self.config_maps, place, |map| &map.place)
     }
@@ -284,13 +280,11 @@ impl Found {
     }
 
     /// Returns the first part in whose container a config file of its kind is mounted.
-    #[must_use]
     pub fn holder(&self, id: FileId) -> Option<&Part> {
         self.parts.get(self.index().holders.of(None, [file_word(id)]).next()?)
     }
 
     /// Returns the Service at this place.
-    #[must_use]
     pub fn service_at(&self, place: &Place) -> Option<&Service> {
         at(&self.services, place, |service| &service.place).map(|(_, service)| service)
     }
@@ -311,7 +305,6 @@ impl Found {
     }
 
     /// Returns a Service that every node serves, with this Pod behind it: one for this Pod alone, if there is one.
-    #[must_use]
     pub fn outside_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
         let outside = |words| self.selecting(&self.index().outside, workload, words);
         let mut own = outside(vec![word(POD_NAME, &workload.identity.name)]);
@@ -319,7 +312,6 @@ impl Found {
     }
 
     /// Returns where an Ingress leads to Pods of the workload.
-    #[must_use]
     pub fn ingress_to(&self, workload: &Workload) -> Option<&Fact<String>> {
         self.services_of(workload).find_map(|service| {
             let name = &service.identity.name;
@@ -329,21 +321,18 @@ impl Found {
     }
 
     /// Returns the Service of this name behind which Pods of the workload stand.
-    #[must_use]
     pub fn service_of(&self, workload: &Workload, name: &str) -> Option<&Service> {
         let named = self.index().service_names.of(near(&workload.identity), [name.to_owned()]);
         named.filter_map(|number| self.services.get(number)).find(|service| service.selects(workload))
     }
 
     /// Returns true when a headless Service has this name.
-    #[must_use]
     pub fn has_headless(&self, name: &str) -> bool {
         let mut named = self.index().service_names.of(None, [name.to_owned()]);
         named.any(|number| self.services.get(number).is_some_and(|service| service.is_headless))
     }
 
     /// Returns the first broker behind a Service.
-    #[must_use]
     pub fn broker_behind(&self, service: &Service) -> Option<&Part> {
         let index = self.index();
         let workloads = index.workloads.of(near(&service.identity), [index.behind(service)]);
@@ -353,14 +342,12 @@ impl Found {
     }
 
     /// Returns true when a disruption budget counts Pods of the workload.
-    #[must_use]
     pub fn has_budget(&self, workload: &Workload) -> bool {
         let mut budgets = self.index().budgets.of(near(&workload.identity), words(workload));
         budgets.any(|number| self.budgets.get(number).is_some_and(|budget| budget.selects(workload)))
     }
 
     /// Returns the disruption budget that has the name of the workload.
-    #[must_use]
     pub fn namesake(&self, workload: &Workload) -> Option<&Budget> {
         let mut named = self.index().budget_names.of(near(&workload.identity), [workload.identity.name.clone()]);
         self.budgets.get(named.next()?)

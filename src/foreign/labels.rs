@@ -32,7 +32,6 @@ pub struct Expression {
 
 impl Selector {
     /// Reads a selector with `matchLabels` and `matchExpressions`; nothing for null, which selects nothing.
-    #[must_use]
     pub fn of(node: &Node) -> Option<Self> {
         node.as_mapping()?;
         let expressions = node.items("matchExpressions");
@@ -41,7 +40,6 @@ impl Selector {
     }
 
     /// Returns true when it selects whatever carries these labels; an empty selector selects everything.
-    #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.holds(labels))
     }
@@ -49,7 +47,6 @@ impl Selector {
 
 impl Selector {
     /// Returns true when it selects whatever another one with labels only selects.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         self.expressions.is_empty() && includes(&other.labels, &self.labels)
     }
@@ -86,7 +83,6 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
 }
 
 /// Returns true when all of these labels are there.
-#[must_use]
 pub fn includes(labels: &Labels, wanted: &Labels) -> bool {
     wanted.iter().all(|(key, value)| labels.get(key) == Some(value))
 }

@@ -51,7 +51,6 @@ impl LargeGroups {
 
 impl Found {
     /// Returns the group of a workload with brokers when it has many workloads; nothing for any other.
-    #[must_use]
     pub fn large_group(&self, workload: &Workload) -> Option<&LargeGroup> {
         let broker = self.parts_of(workload).find(|part| self.runs_broker(part))?;
         self.large_groups().get(workload, self.group_name(broker).ok()?)

@@ -13,7 +13,6 @@ impl Found {
     /// Returns every port on which the Pod with this ordinal listens; nothing when its config is not known.
     ///
     /// Where one Pod says nothing of its own, the ordinal does not matter.
-    #[must_use]
     pub fn listens(&self, part: &Part, ordinal: u32) -> Option<Listens> {
         let version = part.image().and_then(super::Image::version);
         let get = |key: &str| self.pod_setting(part, ordinal, key);
@@ -36,7 +35,6 @@ impl Found {
     }
 
     /// Returns what the config of one Pod says of a key.
-    #[must_use]
     pub fn pod_setting(&self, part: &Part, ordinal: u32, key: &str) -> Option<String> {
         self.setting(own_file(part, ordinal)?, key)
     }

@@ -42,7 +42,6 @@ fn amounts(node: Option<&Node>, path: &FieldPath) -> BTreeMap<String, Fact<Quant
 }
 
 /// Reads the last size that a text gives behind an option, in bytes: `-Xmx4g`.
-#[must_use]
 pub fn java_size(text: &str, option: &str) -> Option<u64> {
     let (_, behind) = text.rsplit_once(option)?;
     let digits = behind.len() - behind.trim_start_matches(|c: char| c.is_ascii_digit()).len();

@@ -144,13 +144,11 @@ pub struct Unsure {
 
 impl Found {
     /// Returns the workload of a part.
-    #[must_use]
     pub fn workload(&self, part: &Part) -> Option<&Workload> {
         self.workloads.get(part.workload)
     }
 
     /// Returns the files of `ConfigMaps` in the container of a part; nothing where one of these is not in the stream.
-    #[must_use]
     pub fn files_in(&self, part: &Part) -> Option<Vec<&ConfigText>> {
         let (workload, container) = (self.workload(part)?, part.container.as_ref()?);
         let mut files = Vec::new();
@@ -167,7 +165,6 @@ impl Found {
     }
 
     /// Returns true for a dashboard whose file asks for a login, and for one whose file is not known.
-    #[must_use]
     pub fn can_ask_for_login(&self, part: &Part) -> bool {
         let asks = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
@@ -182,19 +179,16 @@ impl Found {
 
 impl Part {
     /// Returns the program that its command starts.
-    #[must_use]
     pub fn program(&self) -> Option<&Program> {
         self.container.as_ref()?.start.programs.get(self.program?)
     }
 
     /// Returns the files that it is known to read: one, or one for each Pod.
-    #[must_use]
     pub fn files(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { &[] }
     }
 
     /// Returns what a variable tells an image or a script about a config key, where the file that is read is not known.
-    #[must_use]
     pub fn told(&self, key: &str) -> Option<&str> {
         only_if(matches!(self.config, Config::Unknown(_)))?;
         let container = self.container.as_ref()?;
@@ -202,14 +196,12 @@ impl Part {
     }
 
     /// Returns the files that count for one that is not known: a script completes them at the start of each Pod.
-    #[must_use]
     pub fn templates(&self) -> &[FileId] {
         let is_unknown = matches!(self.config, Config::Unknown(_));
         if is_unknown && self.can_read_mounted { &self.mounted } else { &[] }
     }
 
     /// Returns the image.
-    #[must_use]
     pub fn image(&self) -> Option<&Image> {
         self.container.as_ref()?.image.as_deref()
     }

@@ -101,19 +101,16 @@ impl Service {
     }
 
     /// Returns true when every node serves it.
-    #[must_use]
     pub fn is_outside(&self) -> bool {
         matches!(self.kind.as_str(), "NodePort" | "LoadBalancer")
     }
 
     /// Returns what opens it to clients outside: its type, or an address of its own.
-    #[must_use]
     pub fn door(&self) -> Option<&Fact<String>> {
         if self.is_outside() { Some(&self.kind) } else { self.external.as_ref() }
     }
 
     /// Returns true when Pods of the workload stand behind it.
-    #[must_use]
     pub fn selects(&self, workload: &Workload) -> bool {
         let has = |(key, value): (&String, &String)| match key.as_str() {
             POD_NAME => workload.ordinal(value).is_some(),
@@ -124,7 +121,6 @@ impl Service {
     }
 
     /// Returns the ordinal of the only Pod behind it, where it picks one by name.
-    #[must_use]
     pub fn ordinal(&self, workload: &Workload) -> Option<u32> {
         workload.ordinal(self.selector.get(POD_NAME)?)
     }
@@ -208,7 +204,6 @@ impl Budget {
     }
 
     /// Returns true when it counts Pods of the workload.
-    #[must_use]
     pub fn selects(&self, workload: &Workload) -> bool {
         let is_near = super::is_same_namespace(&self.identity, &workload.identity);
         is_near && self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))

@@ -68,7 +68,6 @@ impl Operated {
     }
 
     /// Returns the names of the Pods of a group, the master first.
-    #[must_use]
     pub fn pods(&self, name: &str, group: u32) -> Vec<String> {
         let replicas = (1..=self.replicas).map(|replica| format!("{name}-{group}-replica-{replica}-0"));
         [format!("{name}-{group}-master-0")].into_iter().chain(replicas).collect()

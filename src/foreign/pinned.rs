@@ -47,7 +47,6 @@ fn chosen(rule: &Node) -> Option<String> {
 
 impl Found {
     /// Returns the node on which a Pod of a workload runs, where there is only one for it.
-    #[must_use]
     pub fn node_of<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a str> {
         if workload.node.is_some() {
             return workload.node.as_deref();

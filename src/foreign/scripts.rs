@@ -17,7 +17,6 @@ pub struct Scripts {
 
 impl Found {
     /// Returns the scripts of a part, given the specification of its Pods.
-    #[must_use]
     pub fn scripts(&self, part: &Part, pod: &Node) -> Scripts {
         let (Some(workload), Some(container)) = (self.workload(part), &part.container) else {
             return Scripts::default();
@@ -61,13 +60,11 @@ impl Scripts {
     }
 
     /// Returns true when one of them holds one of these words.
-    #[must_use]
     pub fn mention(&self, words: &[&str]) -> bool {
         self.lines().any(|line| words.iter().any(|word| line.contains(word)))
     }
 
     /// Returns the lines that they write into a config file: by `echo`, or out of a here-document.
-    #[must_use]
     pub fn written(&self, sources: &Sources) -> Vec<ConfigEntry> {
         let mut entries = Vec::new();
         for text in &self.texts {

@@ -45,7 +45,6 @@ const KEYWORDS: [&str; 18] = [
 ];
 
 /// Reads a text for a shell.
-#[must_use]
 pub fn read(text: &str) -> Script {
     let mut reader = Reader { text, at: 0, script: Script { is_plain: true, ..Script::default() }, current: None };
     while let Some(character) = reader.peek() {

@@ -92,7 +92,6 @@ const JARS: [(&str, Role); 3] =
 
 impl Start {
     /// Reads the `command` and `args` of a container; `expanded` replaces the references to variables in a word.
-    #[must_use]
     pub fn of(container: &Node, expanded: impl Fn(&str) -> String) -> Self {
         let words: Vec<(FieldPath, String)> = ["command", "args"]
             .into_iter()
@@ -158,7 +157,6 @@ impl Program {
     }
 
     /// Returns the value of an option that is written as `-c FILE`, `--configFile FILE` or `--configFile=FILE`.
-    #[must_use]
     pub fn option(&self, names: &[&str]) -> Option<&str> {
         let mut words = self.arguments.iter();
         while let Some(word) = words.next() {
@@ -174,7 +172,6 @@ impl Program {
     }
 
     /// Returns the path of the config file that it is told to read.
-    #[must_use]
     pub fn config_path(&self) -> Option<&str> {
         match self.role {
             Role::Proxy => self.option(&["-pc", "--proxyConfigPath"]),
@@ -183,7 +180,6 @@ impl Program {
     }
 
     /// Returns true when a broker and a proxy share its process.
-    #[must_use]
     pub fn is_broker_with_proxy(&self) -> bool {
         let mode = self.option(&["-pm", "--proxyMode"]);
         let is_local = mode.is_some_and(|mode| mode.eq_ignore_ascii_case("local"));
@@ -192,7 +188,6 @@ impl Program {
 }
 
 /// Returns the words that `$@` without quotes makes of one argument: the scripts of RocketMQ end in it.
-#[must_use]
 pub fn unquoted(argument: &str) -> Vec<String> {
     // What a shell puts in for `$(…)` is not known, so that stays whole.
     let mut depth = 0_usize;
@@ -214,7 +209,6 @@ pub fn hook(container: &Node) -> impl Iterator<Item = &str> {
 }
 
 /// Returns true when that command stops Java: then it does not matter that its shell ignores SIGTERM.
-#[must_use]
 pub fn calls_for_stop(container: &Node) -> bool {
     hook(container).any(|word| word.contains("mqshutdown") || word.contains("kill"))
 }
@@ -225,7 +219,6 @@ fn base(word: &str) -> &str {
 }
 
 /// Returns true for a shell, whatever its path is.
-#[must_use]
 pub fn is_shell(word: &str) -> bool {
     SHELLS.contains(&base(word))
 }

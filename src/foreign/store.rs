@@ -131,7 +131,6 @@ impl Found {
     }
 
     /// Returns a volume that stays and is mounted where the broker does not write, with the folder in which it does.
-    #[must_use]
     pub fn misplaced<'a>(&self, part: &'a Part) -> Option<(&'a Mount, String)> {
         let (container, workload) = (part.container.as_ref()?, self.workload(part)?);
         let store = Store { container, workload, is_controller: false };
@@ -151,7 +150,6 @@ impl Found {
     }
 
     /// Returns the only volume that can hold the messages of a broker, where its config file is not known.
-    #[must_use]
     pub fn likely_store<'a>(&self, part: &'a Part) -> Option<&'a Mount> {
         let (container, workload) = (part.container.as_ref()?, self.workload(part)?);
         let store = Store { container, workload, is_controller: false };
@@ -171,7 +169,6 @@ impl Found {
     }
 
     /// Returns true for a part whose next Pod needs what the one before it has written: a broker, a controller.
-    #[must_use]
     pub fn keeps_files(&self, part: &Part) -> bool {
         self.runs_broker(part) || self.runs_controller(part)
     }

@@ -11,7 +11,6 @@ pub struct Variables(BTreeMap<String, String>);
 
 impl Variables {
     /// Reads the `env` of a container; later entries refer to earlier ones.
-    #[must_use]
     pub fn of(container: &Node) -> Self {
         let mut variables = Self::default();
         for entry in container.items("env") {
@@ -26,13 +25,11 @@ impl Variables {
     }
 
     /// Returns the value of a variable.
-    #[must_use]
     pub fn get(&self, name: &str) -> Option<&str> {
         self.0.get(name).map(String::as_str)
     }
 
     /// Returns what a variable sets of a config key: `BROKER_ID` and `ROCKETMQ_CONF_brokerId` stand for `brokerId`.
-    #[must_use]
     pub fn setting(&self, key: &str) -> Option<&str> {
         let letters =
             |text: &str| text.chars().filter(|letter| *letter != '_').collect::<String>().to_ascii_lowercase();
@@ -50,7 +47,6 @@ impl Variables {
     }
 
     /// Replaces `$(NAME)` as the kubelet does: a name that it does not know stays, `$$` is a dollar.
-    #[must_use]
     pub fn expanded(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
@@ -66,7 +62,6 @@ impl Variables {
     }
 
     /// Replaces `$NAME` and `${NAME}` as a shell does; nothing when something else with a dollar stands there.
-    #[must_use]
     pub fn in_shell(&self, text: &str) -> Option<String> {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;

@@ -75,7 +75,6 @@ pub enum Mounted<'a> {
 
 impl VolumeSource {
     /// Returns true when the files outlive the Pod.
-    #[must_use]
     pub fn lasts(&self) -> bool {
         matches!(self, Self::Claim(_) | Self::HostPath(_) | Self::Remote)
     }
@@ -83,7 +82,6 @@ impl VolumeSource {
 
 impl Volume {
     /// Returns the `ConfigMaps` that it holds.
-    #[must_use]
     pub fn config_maps(&self) -> &[ConfigMapSource] {
         match &self.source {
             VolumeSource::ConfigMaps(sources) => sources,
@@ -104,14 +102,12 @@ impl ConfigMapSource {
     }
 
     /// Returns the key whose file has this path in the volume.
-    #[must_use]
     pub fn key<'a>(&'a self, path: &'a str) -> Option<&'a str> {
         let item = self.items.iter().find(|(_, file)| file == path).map(|(key, _)| key.as_str());
         if self.items.is_empty() { Some(path) } else { item }
     }
 
     /// Returns the keys whose files a mount shows; nothing when it can be each of them.
-    #[must_use]
     pub fn shown<'a>(&'a self, mount: &'a Mount) -> Option<Vec<&'a str>> {
         // Which part a variable names is another for each Pod, or not known.
         let part = mount.sub_path.as_deref().filter(|part| !part.contains([POD, '$'])).unwrap_or_default();
@@ -183,7 +179,6 @@ fn source(volume: &Node) -> VolumeSource {
 }
 
 /// Returns what is mounted in a container.
-#[must_use]
 pub fn mounts(container: &Node, expanded: impl Fn(&str) -> String) -> Vec<Mount> {
     let mounts = container.items("volumeMounts");
     let mount = |mount: &Node| {
@@ -206,7 +201,6 @@ fn trimmed(path: &str) -> &str {
 }
 
 /// Returns the mount that holds a path: the one with the longest path above it.
-#[must_use]
 pub fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
     let holds = |mount: &&Mount| below(&mount.path, path).is_some();
     mounts.iter().filter(holds).max_by_key(|mount| mount.path.len())
@@ -219,7 +213,6 @@ fn below<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
 }
 
 /// Returns the file behind an absolute path in a container.
-#[must_use]
 pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> Mounted<'a> {
     let Some(mount) = mount_of(mounts, path) else { return Mounted::Image };
     let Some(volume) = volumes.iter().find(|volume| volume.name == mount.volume) else { return Mounted::Image };
@@ -233,7 +226,6 @@ pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> Mount
 }
 
 /// Returns a path from the root, without `.` and `..`; a relative one begins in the folder.
-#[must_use]
 pub fn absolute(path: &str, folder: Option<&str>) -> Option<String> {
     let whole = if path.starts_with('/') { path.to_owned() } else { format!("{}/{path}", folder?) };
     let mut parts: Vec<&str> = Vec::new();
@@ -248,7 +240,6 @@ pub fn absolute(path: &str, folder: Option<&str>) -> Option<String> {
 }
 
 /// Returns the folder after a command, which can be a `cd`.
-#[must_use]
 pub fn entered(folder: Option<String>, command: &[String]) -> Option<String> {
     match command {
         [first, to, ..] if first == "cd" => absolute(to, folder.as_deref()).filter(|folder| is_plain(folder)),
@@ -257,7 +248,6 @@ pub fn entered(folder: Option<String>, command: &[String]) -> Option<String> {
 }
 
 /// Returns true for a path in which nothing has to be filled in.
-#[must_use]
 pub fn is_plain(path: &str) -> bool {
     path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte))
 }

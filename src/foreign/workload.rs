@@ -145,43 +145,36 @@ impl Workload {
     }
 
     /// Returns true when its Pods have names that stay, from `NAME-0` on.
-    #[must_use]
     pub fn is_stateful(&self) -> bool {
         self.identity.kind == "StatefulSet"
     }
 
     /// Returns true when no Pod of the other workload runs on a node with one of its own.
-    #[must_use]
     pub fn keeps_apart(&self, other: &Self) -> bool {
         self.identity.kind == "DaemonSet" || self.apart.iter().any(|selector| selector.matches(&other.labels))
     }
 
     /// Returns true when Kubernetes at least tries to keep the Pods of both apart.
-    #[must_use]
     pub fn avoids(&self, other: &Self) -> bool {
         self.keeps_apart(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
     }
 
     /// Returns how many Pods there are: one, where the manifest says nothing.
-    #[must_use]
     pub fn count(&self) -> u32 {
         self.replicas.as_ref().map_or(1, |replicas| replicas.value)
     }
 
     /// Returns how many Pods are looked at one by one.
-    #[must_use]
     pub fn pods(&self) -> u32 {
         self.count().min(MOST_PODS)
     }
 
     /// Returns the name of a Pod of a StatefulSet.
-    #[must_use]
     pub fn pod_name(&self, ordinal: u32) -> String {
         crate::cluster::naming::pod(&self.identity.name, ordinal)
     }
 
     /// Returns the ordinal of a Pod of this StatefulSet.
-    #[must_use]
     pub fn ordinal(&self, pod: &str) -> Option<u32> {
         let ordinal = pod.strip_prefix(&self.identity.name)?.strip_prefix('-')?;
         let is_plain = self.is_stateful() && (ordinal == "0" || !ordinal.starts_with(['0', '+']));
@@ -193,7 +186,6 @@ impl Workload {
 const APART: [&str; 3] = ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
 /// Returns the rules by which Pods never share a place with others, of the specification of a Pod.
-#[must_use]
 pub fn required(spec: Option<&Node>) -> &[Node] {
     let field = FieldPath::from(["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
     spec.and_then(|spec| spec.at(&field)).and_then(Node::as_sequence).unwrap_or_default()

@@ -33,7 +33,6 @@ pub struct Imported {
 /// # Diagnostics
 ///
 /// RMQ001 and RMQ008 for files that cannot be read, RMQ045 for what has no place in the values.
-#[must_use]
 pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Imported> {
     let (mut all, mut found) = (All::default(), Diagnostics::new());
     for file in files {

@@ -72,7 +72,6 @@ pub struct Machine {
 }
 
 /// Returns every way, the plainest first.
-#[must_use]
 pub fn ways(cluster: &Cluster) -> Vec<Way> {
     let release = &cluster.release;
     let ways = [

@@ -17,7 +17,6 @@ pub struct Typed {
 
 impl Typed {
     /// Returns the commands for manifests that are piped to kubectl.
-    #[must_use]
     pub fn piped(render: impl Into<String>) -> Self {
         let render = render.into();
         Self { apply: format!("{render} | kubectl apply --server-side -f -"), render }
@@ -25,7 +24,6 @@ impl Typed {
 }
 
 /// Returns the steps, numbered, each with the commands to copy, and the addresses for clients.
-#[must_use]
 pub fn next_steps(cluster: &Cluster, typed: &Typed, language: Language) -> String {
     let access = Access::from(cluster);
     // Kubernetes before 1.37 stops a broker although another one is down.

@@ -31,7 +31,6 @@ const AT_PLACE: [(u16, u16); 9] =
 const SHARED: [u16; 4] = [302, 303, 305, 702];
 
 /// Takes out what only follows from something else, and what was said already.
-#[must_use]
 pub fn causes(findings: &Diagnostics) -> Diagnostics {
     let places: BTreeSet<(u16, Option<Location>)> =
         findings.iter().map(|found| (found.code.number, found.location)).collect();

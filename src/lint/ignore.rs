@@ -22,7 +22,6 @@ struct Ignore {
 ///
 /// # Diagnostics
 /// `ignore-without-effect`.
-#[must_use]
 pub fn known(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> Diagnostics {
     let ignores: Vec<Ignore> = files.iter().flat_map(|file| ignores(*file, sources.text(*file))).collect();
     let (mut used, mut kept) = (BTreeSet::new(), Diagnostics::new());

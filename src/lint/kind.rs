@@ -29,7 +29,6 @@ pub enum Left {
 
 impl Left {
     /// Returns what a text is, if it has to become manifests first; `node` is its only document, if it can be read.
-    #[must_use]
     pub fn of(text: &str, node: Option<&Node>) -> Option<Self> {
         const ACTIONS: [&str; 8] =
             [".Values.", ".Release.", ".Chart.", ".Files.", "{{- define", "{{- include", "{{ include", "{{- end"];
@@ -55,7 +54,6 @@ impl Left {
     }
 
     /// Returns what to do with it instead.
-    #[must_use]
     pub fn say(self, name: &str) -> (Sentence, Sentence) {
         match self {
             Self::Template => (
@@ -82,7 +80,6 @@ impl Left {
     }
 
     /// Returns the finding for whoever named just this file.
-    #[must_use]
     pub fn refuse(self, sources: &Sources, at: Location) -> Diagnostic {
         let name = sources.get(at.source).map_or("", |source| source.name.as_str());
         let (message, help) = self.say(name);
@@ -91,7 +88,6 @@ impl Left {
 }
 
 /// Returns true for a piece of a workload that kustomize puts into another: no labels, and nothing that it runs.
-#[must_use]
 pub fn is_patch(node: &Node) -> bool {
     let is_workload =
         matches!(node.get("kind").and_then(Node::as_str), Some("Deployment" | "StatefulSet" | "DaemonSet"));
@@ -116,7 +112,6 @@ fn is_of_others(fields: &Mapping) -> bool {
 
 /// Returns true for a file in a folder that is worth a look: one with RocketMQ in it, values of `rmq`, and manifests that
 /// can stand around both.
-#[must_use]
 pub fn belongs(text: &str) -> bool {
     if !documents::is_foreign(text.as_bytes()) {
         return !text.trim().is_empty();
@@ -149,7 +144,6 @@ fn is_config(text: &str) -> bool {
 }
 
 /// Returns the part whose config file a whole file is: by its keys, and a short one by having hardly any others.
-#[must_use]
 pub fn config_alone(text: &ConfigText) -> Option<Role> {
     config_of(text).or_else(|| {
         let content = text.text.value.trim_start();
@@ -187,7 +181,6 @@ pub(super) fn config_of(text: &ConfigText) -> Option<Role> {
 }
 
 /// Returns true for a text that holds accounts of RocketMQ 4 and nothing else.
-#[must_use]
 pub fn is_accounts_file(text: &str) -> bool {
     let begins = |word: &str| text.contains(word) && text.lines().any(|line| line.starts_with(word));
     (begins("accounts:") && text.contains("accessKey")) || begins("globalWhiteRemoteAddresses:")

@@ -42,7 +42,6 @@ pub struct Judged {
 ///
 /// # Diagnostics
 /// Those of [`CODES`], and of the rules about values where manifests break them in their own way.
-#[must_use]
 pub fn judge(found: &Found, sources: &Sources, documents: &[Node], files: &[(Role, ConfigText)]) -> Judged {
     let scene = Scene::of(found, sources, documents, files);
     let unmounted = scene.unmounted.iter().map(|map| map.files.len()).sum();

@@ -37,7 +37,6 @@ mod linux {
     }
 
     /// Returns true when the stream was closed before the program began.
-    #[must_use]
     pub fn is_closed(stream: Stream) -> bool {
         CLOSED.get(stream as usize).is_some_and(|closed| closed.load(Ordering::Relaxed))
     }
@@ -48,7 +47,6 @@ pub use linux::is_closed;
 
 /// Returns true when the host has nothing under the descriptor of a stream.
 #[cfg(target_os = "wasi")]
-#[must_use]
 #[expect(unsafe_code, reason = "every call of WASI is unsafe")]
 pub fn is_closed(stream: Stream) -> bool {
     // SAFETY: the call takes no pointer of ours, and any number for a descriptor.
@@ -57,7 +55,6 @@ pub fn is_closed(stream: Stream) -> bool {
 
 /// Returns false: nobody can tell.
 #[cfg(not(any(target_os = "linux", target_os = "wasi")))]
-#[must_use]
 pub fn is_closed(_: Stream) -> bool {
     false
 }

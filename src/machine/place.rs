@@ -10,13 +10,11 @@ use std::path::Path;
 pub const ENDING: &str = ".rmq-part";
 
 /// Returns true for the names of parts, those of older versions among them.
-#[must_use]
 pub fn is_part(name: &str) -> bool {
     name.starts_with('.') && name.ends_with(ENDING)
 }
 
 /// Returns the folder in which a file lies.
-#[must_use]
 pub fn folder_of(file: &Path) -> &Path {
     match file.parent() {
         Some(folder) if !folder.as_os_str().is_empty() => folder,

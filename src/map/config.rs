@@ -13,7 +13,6 @@ const OTHERS: [(&str, Role, crate::settings::Said); 2] =
 
 impl Picture {
     /// Takes the picture of the config file of a broker; nothing for any other text.
-    #[must_use]
     pub fn of_config(text: &str, found: &Diagnostics) -> Option<Self> {
         let entries = read(text);
         entries.iter().find(|entry| entry.key.starts_with("broker") && entry.key != "broker")?;

@@ -13,7 +13,6 @@ use crate::values::Mode;
 
 impl Picture {
     /// Takes the picture of what manifests describe; without `access` they do not tell who comes in.
-    #[must_use]
     pub fn of_manifests(model: &Model, access: Option<&Access>, faults: &[Fault]) -> Self {
         let scene = Scene::of(model, access, faults);
         let teams: Vec<&Team> = model.brokers.iter().flat_map(|one| one.teams.iter().flatten()).collect();

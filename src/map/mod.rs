@@ -57,7 +57,6 @@ struct Drawing {
 }
 
 /// Returns the map as one SVG document.
-#[must_use]
 pub fn svg(picture: &Picture, look: Look) -> String {
     let Drawing { pen: drawn, width, height } = match look.width {
         Width::Wide => wide::draw(picture, look.language),

@@ -178,7 +178,6 @@ impl Groups {
 
 impl Picture {
     /// Takes the picture of a cluster; what was found about it is marked where it belongs.
-    #[must_use]
     pub fn of(cluster: &Cluster, found: &Diagnostics) -> Self {
         let access = Access::from(cluster);
         let pods = |role| -> Vec<Pod> {
@@ -229,7 +228,6 @@ impl Picture {
     }
 
     /// Returns what people call a node of the map; nothing for one that is not there.
-    #[must_use]
     pub fn label(&self, name: &str, language: Language) -> Option<String> {
         let number = (0..self.node_count()).find(|number| self.node_name(*number) == name);
         number.map(|number| self.node_label(number, language))

@@ -11,7 +11,6 @@ const NOBODY: &str = "-";
 
 /// Returns two tables for people, one for inside and one for outside, and below them the lines that test what can be
 /// reached from outside.
-#[must_use]
 pub fn table(addresses: &[Address], translate: Translate) -> String {
     let say = sayer(translate);
     let suffix = common_domain(addresses);
@@ -94,7 +93,6 @@ fn tests(addresses: &[Address]) -> String {
 }
 
 /// Returns comma-separated values with a head line, as RFC 4180 has them but for the line ends.
-#[must_use]
 pub fn csv(addresses: &[Address]) -> String {
     let head = "component,name,inside,outside,node,node address,from,for,test\n".to_owned();
     addresses.iter().fold(head, |text, address| text + &record(address))
@@ -121,7 +119,6 @@ fn field(text: &str) -> String {
 }
 
 /// Returns JSON: `{"addresses": […]}`, each with the fields of [`Address`].
-#[must_use]
 pub fn json(addresses: &[Address]) -> String {
     #[derive(Serialize)]
     struct All<'a> {
@@ -131,7 +128,6 @@ pub fn json(addresses: &[Address]) -> String {
 }
 
 /// Returns shell lines for firewalld, node by node; a comment when no node has a port to open.
-#[must_use]
 pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
     let say = sayer(translate);
     let mut nodes: Vec<(&AtNode, Vec<&Address>)> = Vec::new();

@@ -5,7 +5,6 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::source::Sources;
 
 /// Returns one line for each finding; one without a place begins with `rmq`.
-#[must_use]
 pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
     diagnostics.iter().map(|diagnostic| line(sources, diagnostic, &diagnostic.message)).collect()
 }

@@ -8,7 +8,6 @@ use crate::secret::{Text, hide};
 const CONTEXT: usize = 3;
 
 /// Returns the changes between two texts of this name; nothing when they are the same.
-#[must_use]
 pub fn unified(name: &str, before: &str, after: &str) -> String {
     let diff = TextDiff::from_lines(before, after);
     let name = super::one_line(name);

@@ -21,7 +21,6 @@ pub struct ManifestFile {
 ///
 /// Objects whose names would be equal on some file system carry their namespace and API group behind a `_`, and a number if
 /// that does not tell them apart.
-#[must_use]
 pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
     let short: Vec<String> = objects.iter().map(short_name).collect();
     let mut uses: BTreeMap<String, usize> = BTreeMap::new();

@@ -5,7 +5,6 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 use crate::source::Sources;
 
 /// Returns one command for each finding.
-#[must_use]
 pub fn commands(sources: &Sources, diagnostics: &Diagnostics) -> String {
     diagnostics.iter().map(|diagnostic| command(sources, diagnostic)).collect()
 }

@@ -21,7 +21,6 @@ words! {
 }
 
 /// Returns a table of references, whether each can move, and what runs it.
-#[must_use]
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
     let say = sayer(translate);
     let row = |image: &ImageUse| {
@@ -33,7 +32,6 @@ pub fn table(images: &[ImageUse], translate: Translate) -> String {
 }
 
 /// Returns what to know about references that are tags, or nothing when every one is a digest.
-#[must_use]
 pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
     let moving = images.iter().find(|image| !is_pinned(&image.reference))?;
     let tag = Reference::parse(&moving.reference)?.tag?;
@@ -47,7 +45,6 @@ pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
 /// Returns shell lines that copy every image to `registry`, or without one to where the values look for it.
 ///
 /// Nothing is returned for an image that is already where it should be.
-#[must_use]
 pub fn script(images: &[ImageUse], tool: CopyTool, registry: Option<&str>) -> String {
     let mut lines: Vec<String> = images.iter().filter_map(|image| copy(image, tool, registry)).collect();
     lines.dedup();

@@ -85,20 +85,17 @@ pub struct Note<'a> {
 }
 
 /// Returns data as one JSON document, on lines that people can read.
-#[must_use]
 pub fn document(data: &impl Serialize) -> String {
     // Text and numbers cannot fail to serialise.
     serde_json::to_string_pretty(data).unwrap_or_default() + "\n"
 }
 
 /// Returns the findings as data, in order.
-#[must_use]
 pub fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
     diagnostics.iter().map(|diagnostic| finding(sources, diagnostic)).collect()
 }
 
 /// Returns one JSON object for each finding, each on its own line.
-#[must_use]
 pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
     findings(sources, diagnostics)
         .iter()

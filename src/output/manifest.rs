@@ -10,7 +10,6 @@ use crate::source::{Sources, Span};
 use crate::yaml::{self, Duplicates, Node};
 
 /// Returns the objects as a stream of YAML documents, each under the name of its template.
-#[must_use]
 pub fn yaml(objects: &[Rendered]) -> String {
     pieces(objects).collect()
 }
@@ -21,7 +20,6 @@ pub fn pieces(objects: &[Rendered]) -> impl Iterator<Item = &str> {
 }
 
 /// Returns one object as a YAML document under the name of its template.
-#[must_use]
 pub fn document(object: &Rendered) -> String {
     format!("{MARK}{}\n{}", object.template, object.text)
 }
@@ -38,7 +36,6 @@ pub fn json(objects: &[Rendered]) -> Result<String, Diagnostics> {
 }
 
 /// Returns one line `kind.group/name` for each object, as `kubectl -o name` prints it.
-#[must_use]
 pub fn names(objects: &[Rendered]) -> String {
     objects.iter().map(|object| name(object) + "\n").collect()
 }

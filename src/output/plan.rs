@@ -32,7 +32,6 @@ fn worst(plan: &Plan, language: Language) -> String {
 }
 
 /// Returns the plan for people.
-#[must_use]
 pub fn text(plan: &Plan, language: Language) -> String {
     let mut lines = Vec::new();
     for effect in &plan.effects {
@@ -69,7 +68,6 @@ fn details(effect: &Effect, language: Language) -> Vec<String> {
 }
 
 /// Returns the plan as a comment for a pull request.
-#[must_use]
 pub fn markdown(plan: &Plan, language: Language) -> String {
     let mark = match plan.effects.first().map(|effect| effect.severity) {
         Some(Severity::Refused | Severity::Unread | Severity::Loss) => "🛑",
@@ -95,7 +93,6 @@ fn escaped(text: &str) -> String {
 }
 
 /// Returns JSON: the fields of [`Plan`], with the worst severity and the first line.
-#[must_use]
 pub fn json(plan: &Plan) -> String {
     #[derive(serde::Serialize)]
     struct Answer<'a> {

@@ -5,7 +5,6 @@ use crate::cluster::reach::{Connection, Name, Position, Reach, Resolver, Verdict
 use crate::settings::{Language, Said};
 
 /// Returns the answer for one position as lines for people.
-#[must_use]
 pub fn text(reach: &Reach, language: Language) -> String {
     let sentence = Said("  {}.\n", "  {}。\n");
     let verdict = verdict(reach.verdict).text(language);
@@ -68,7 +67,6 @@ fn connection(connection: &Connection) -> String {
 }
 
 /// Returns the answer for one position as JSON, with the fields of [`Reach`].
-#[must_use]
 pub fn json(reach: &Reach) -> String {
     json::document(reach)
 }

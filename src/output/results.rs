@@ -12,7 +12,6 @@ use crate::yaml::Node;
 /// Returns the list that is printed; nothing when the stream is none, or nothing is to be said.
 ///
 /// A failure leaves the items as they came: the orchestrator throws them away, and hands on the results alone.
-#[must_use]
 pub fn resource_list(sources: &Sources, stream: SourceId, done: &Report<PostRendered>) -> Option<String> {
     let text = sources.text(stream);
     let list = documents::resource_list(stream, text)?;

@@ -20,7 +20,6 @@ pub struct About {
 }
 
 /// Returns the document, with what `about` says of each code: GitHub takes no rule without it.
-#[must_use]
 pub fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) -> About) -> String {
     let rules: BTreeMap<String, &str> = diagnostics.iter().map(|one| (one.code.to_string(), one.code.name)).collect();
     let rules: Vec<Value> = rules.iter().map(|(id, name)| rule(id, name, about(id))).collect();

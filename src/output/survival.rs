@@ -29,7 +29,6 @@ const GROUP: Said = Said("  {}: {} of {} brokers left. {}.\n", "  {}：剩 {} / 
 const ALIKE: Said = Said("{} and {} more like it", "{} 等 {} 组");
 
 /// Returns the outcome of a loss for people: first the answer, then how each group comes to it.
-#[must_use]
 pub fn text(loss: &Loss, outcome: &Outcome, language: Language) -> String {
     let sending = match (outcome.sending, outcome.pause) {
         (Sending::Stops, _) => STOPS.text(language).to_owned(),
@@ -109,7 +108,6 @@ fn cut_off(why: CutOff) -> Said {
 }
 
 /// Returns JSON: the fields of [`Outcome`], with `survived`.
-#[must_use]
 pub fn json(outcome: &Outcome) -> String {
     #[derive(Serialize)]
     struct Answer<'a> {

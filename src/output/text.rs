@@ -35,7 +35,6 @@ pub struct Context<'a> {
 const FIELD: Said = Said("the field is `{}`", "字段为 `{}`");
 
 /// Returns the findings in order, each followed by an empty line.
-#[must_use]
 pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
     let mut secrets = context.secrets.to_vec();
     secrets.extend(found_in_texts(context.sources, diagnostics));

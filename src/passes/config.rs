@@ -40,7 +40,6 @@ pub struct Images {
 impl Images {
     /// Returns the digest of a reference, however much of it is left to defaults: `nginx` is
     /// `docker.io/library/nginx:latest`.
-    #[must_use]
     pub fn digest(&self, reference: &str) -> Option<&str> {
         let whole = |text| Reference::parse(text).map(|found| (found.repository(), found.tag.unwrap_or("latest")));
         let wanted = whole(reference)?;
@@ -125,7 +124,6 @@ const DIGEST: Format = Format {
 /// # Diagnostics
 ///
 /// Those of reading one document, of single fields, and `WRONG_KIND` for another object.
-#[must_use]
 pub fn load(sources: &Sources, source: SourceId) -> Report<Config> {
     let text = sources.text(source);
     Report::from(document(source, text)).and_then(|node| settings::read(FIELDS, &node, sources))
@@ -152,7 +150,6 @@ fn document(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
 /// # Diagnostics
 ///
 /// Those of [`load`].
-#[must_use]
 pub fn read(object: &Node, sources: &Sources) -> Report<Config> {
     Report::from(spec(object)).and_then(|node| settings::read(FIELDS, &node, sources))
 }

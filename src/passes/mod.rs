@@ -114,13 +114,11 @@ pub const ALL: &[&Pass] = &[
 ];
 
 /// Returns the passes that the configuration wants, in their order.
-#[must_use]
 pub fn wanted(config: &Config) -> Vec<&'static Pass> {
     ALL.iter().copied().filter(|pass| pass.is_wanted(config)).collect()
 }
 
 /// Returns true when a document of a stream without RocketMQ may be changed.
-#[must_use]
 pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
     let has_word = |pass: &&'static Pass| match pass.extent {
         Extent::Configured(_, word) => memmem::find(document.as_bytes(), word.as_bytes()).is_some(),
@@ -130,7 +128,6 @@ pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
 }
 
 /// Plans everything that these passes change in an object.
-#[must_use]
 pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> Plan {
     let mut plan = Plan::default();
     let is_ours = is_ours(object);
@@ -155,7 +152,6 @@ fn is_ours(object: &Object<'_>) -> bool {
 
 impl Extent {
     /// Returns true for a pass that only runs when the caller asks for it.
-    #[must_use]
     pub fn is_hardening(self) -> bool {
         matches!(self, Self::Hardening)
     }

@@ -193,19 +193,16 @@ impl Plan {
     }
 
     /// Returns true when nothing is changed and nothing was left alone.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.planned.is_empty() && self.left.is_empty() && self.added.is_empty()
     }
 
     /// Returns the object with all changes made; nothing while there is none.
-    #[must_use]
     pub fn changed(&self) -> Option<&Node> {
         if self.changes.is_empty() { None } else { self.changed.as_ref() }
     }
 
     /// Returns the new objects.
-    #[must_use]
     pub fn new_objects(&self) -> &[Node] {
         &self.new_objects
     }

@@ -46,7 +46,6 @@ pub struct Target {
 ///
 /// `INVALID_VALUE` for a patch without a target or without content, and for an operation that lacks what it needs;
 /// `IGNORED_KEY` for what an operation does not use.
-#[must_use]
 pub fn read(list: Option<&Node>) -> Report<Vec<Patch>> {
     let mut diagnostics = Diagnostics::new();
     let items = list.and_then(Node::as_sequence).unwrap_or_default().iter().enumerate();
@@ -94,7 +93,6 @@ impl Patch {
     ///
     /// `PATCH_NOT_APPLICABLE` for what cannot be done, at its place; `PATCHED_FACT` for a field that `rmq` works out
     /// itself and relies on: a warning, and an error for the identity of the object.
-    #[must_use]
     pub fn apply(&self, object: &Node, subject: &str) -> Report<Node> {
         Report::from(self.patched(object, subject)).and_then(|patched| {
             let found = guard::check(self, object, &patched, subject);

@@ -16,7 +16,6 @@ use crate::values::{Exposure, Input};
 ///
 /// # Diagnostics
 /// Those of [`super::known`] for values; for manifests whatever is wrong with an address.
-#[must_use]
 pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Access> {
     let files = match described(sources, inputs) {
         Ok(Described::Values(values)) => {

@@ -12,7 +12,6 @@ const MOST_PLACES: usize = 4;
 
 /// Names the template behind each finding, and the values behind its line where the template is one of `templates`. What one
 /// template has repeated is said once.
-#[must_use]
 pub fn in_charts(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
     let origins = origins(sources, findings);
     let mut told: Vec<Diagnostic> = Vec::new();

@@ -21,7 +21,6 @@ pub struct MergedCorefile {
 ///
 /// # Diagnostics
 /// Those of [`coredns::printed`] and [`remarks::with_node_local`].
-#[must_use]
 pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language: Language) -> Report<String> {
     let strategy = strategy.unwrap_or_else(|| Strategy::of_values(cluster));
     Report::from(coredns::printed(cluster, strategy, port, language))
@@ -34,7 +33,6 @@ pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language
 ///
 /// # Diagnostics
 /// Those of [`merge::merge`]; RMQ032 for a stream without a Corefile.
-#[must_use]
 pub fn merge_corefile(
     cluster: &Access,
     sources: &Sources,

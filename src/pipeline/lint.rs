@@ -35,7 +35,6 @@ pub struct Linted {
 /// # Diagnostics
 ///
 /// Those of [`render()`](super::render()) for values, of [`checks::judge`] for manifests, and `INVALID_YAML`.
-#[must_use]
 pub fn lint(sources: &Sources, files: &[SourceId]) -> Linted {
     judged(sources, files).done
 }

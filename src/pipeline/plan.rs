@@ -13,7 +13,6 @@ use crate::yaml::{FieldPath, Node};
 ///
 /// # Diagnostics
 /// Those of [`super::render()`] for values; RMQ064 when the two have nothing in common.
-#[must_use]
 pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
     let mut found = Diagnostics::new();
     let sides = read(sources, old, new, release, &mut found);

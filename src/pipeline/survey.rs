@@ -26,7 +26,6 @@ pub struct Survey {
 ///
 /// # Diagnostics
 /// `NOT_THERE` without any RocketMQ.
-#[must_use]
 pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
     let seen = judged(sources, files);
     if seen.found.parts.is_empty() {

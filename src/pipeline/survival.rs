@@ -13,7 +13,6 @@ use crate::values::Input;
 ///
 /// # Diagnostics
 /// Those of [`super::known`] for values; RMQ062 when the cluster has nothing of a name, RMQ063 when manifests do not tell enough.
-#[must_use]
 pub fn survival(
     sources: &Sources,
     inputs: &[Input],

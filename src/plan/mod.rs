@@ -144,7 +144,6 @@ fn settled(effects: &[Effect]) -> Vec<Effect> {
 }
 
 /// Compares a cluster as it is with what it will be.
-#[must_use]
 pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
     let sides = Comparison::of(old, new);
     let mut plan = Plan { unknown: sides.unknown.clone(), added: sides.added.len(), ..Plan::default() };

@@ -76,13 +76,11 @@ impl<'a> Side<'a> {
     }
 
     /// Returns true when there is a server of RocketMQ in it.
-    #[must_use]
     pub fn has_servers(&self) -> bool {
         !self.found.parts.is_empty()
     }
 
     /// Returns true when a server has the same kind and name in both.
-    #[must_use]
     pub fn meets(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<(String, String)> {
             let workloads = side.found.workloads.iter().map(|workload| &workload.identity);

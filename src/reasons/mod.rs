@@ -73,13 +73,11 @@ fn shown(template: &str) -> impl Iterator<Item = &'static Entry> {
 }
 
 /// Every decision by the template in whose objects it shows.
-#[must_use]
 pub fn all(template: &str) -> Vec<&'static Reason> {
     shown(template).map(|entry| &entry.reason).collect()
 }
 
 /// Returns the decisions that show in an object, in the order of its lines.
-#[must_use]
 pub fn of(object: &Rendered) -> Vec<Found> {
     let source = Sources::new().add("", "");
     let span = Span::new(0, object.text.len());

@@ -39,7 +39,6 @@ impl Component {
     /// Returns true when this word on the command line means this component.
     ///
     /// `broker` means every group, `broker-g1` one of them; the first group is `broker-g0`.
-    #[must_use]
     pub fn is_meant_by(self, word: &str) -> bool {
         match self {
             Self::Shared => false,
@@ -49,7 +48,6 @@ impl Component {
     }
 
     /// Returns what its objects belong to; nothing for what all parts use.
-    #[must_use]
     pub fn role(self) -> Option<Role> {
         match self {
             Self::Shared => None,
@@ -59,7 +57,6 @@ impl Component {
     }
 
     /// Returns the value of the label `app.kubernetes.io/component`.
-    #[must_use]
     pub fn label(self) -> &'static str {
         self.role().map_or("shared", Role::label)
     }
@@ -91,7 +88,6 @@ pub const MARK: &str = "---\n# Source: rmq/templates/";
 
 impl Rendered {
     /// Returns true when this word on the command line means this object: `KIND/NAME`, in any case, or a component.
-    #[must_use]
     pub fn is_meant_by(&self, word: &str) -> bool {
         match word.split_once('/') {
             Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && name == self.name,

@@ -1,7 +1,6 @@
 //! Words of commands that a person copies into a shell.
 
 /// Returns the word as a POSIX shell reads it back.
-#[must_use]
 pub fn shell_word(word: &str) -> String {
     let plain = |character: char| character.is_ascii_alphanumeric() || "/:.-_@%+=,".contains(character);
     if !word.is_empty() && word.chars().all(plain) {

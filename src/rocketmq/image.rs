@@ -21,7 +21,6 @@ const VARIANTS: [&str; 4] = ["alpine", "centos", "jdk", "ubuntu"];
 
 impl Image {
     /// Reads a reference.
-    #[must_use]
     pub fn of(reference: &str) -> Self {
         let path = reference.split('@').next().unwrap_or_default();
         let last = path.rsplit('/').next().unwrap_or_default();
@@ -30,7 +29,6 @@ impl Image {
     }
 
     /// Returns true for an image of the RocketMQ project with name server, broker and the other servers in it.
-    #[must_use]
     pub fn is_official(&self) -> bool {
         let path = self.reference.split('@').next().unwrap_or_default();
         let tag = self.tag.as_ref().map_or(0, |tag| tag.len() + 1);
@@ -39,7 +37,6 @@ impl Image {
     }
 
     /// Returns the RocketMQ version that the tag names: `4.9.7`, `4.9.7-alpine`.
-    #[must_use]
     pub fn version(&self) -> Option<Version> {
         let tag = self.tag.as_deref()?;
         let (version, variant) = tag.split_once('-').map_or((tag, None), |(version, rest)| (version, Some(rest)));
@@ -49,7 +46,6 @@ impl Image {
     }
 
     /// Returns the version of the servers in it: private images count their own builds, and `rocketmqinc` ended with 4.4.0.
-    #[must_use]
     pub fn likely_version(&self) -> Option<Version> {
         let last = self.reference.contains("rocketmqinc/").then_some(Version::new(4, 4, 0));
         self.version().filter(|version| matches!(version.major, 4 | 5)).or(last)

@@ -33,7 +33,6 @@ pub const METRICS: u16 = 5557;
 /// leader's `brokerIP1` (4.9.7 and 5.1.4 `BrokerOuterAPI.getAllTopicConfig`, by `MixAll.brokerVIPChannel`).
 ///
 /// 4.9.3 `BrokerController.java:274`, 5.3.3 `BrokerController.java:497`; nothing when there is no such port.
-#[must_use]
 pub fn vip(listen_port: u16) -> Option<u16> {
     listen_port.checked_sub(2).filter(|port| *port > 0)
 }
@@ -41,7 +40,6 @@ pub fn vip(listen_port: u16) -> Option<u16> {
 /// Returns the replication port of a static or controller group: one above; `DLedger` mode does not open it.
 ///
 /// 4.9.3 `BrokerStartup.java:176`; from 5.1.1 on `haListenPort` can say otherwise.
-#[must_use]
 pub fn replication(listen_port: u16) -> Option<u16> {
     listen_port.checked_add(1)
 }

@@ -17,13 +17,11 @@ pub struct Version {
 
 impl Version {
     /// Returns the version of these numbers.
-    #[must_use]
     pub const fn new(major: u16, minor: u16, patch: u16) -> Self {
         Self { major, minor, patch }
     }
 
     /// Reads three plain numbers with dots between them; anything else, `5.3.4-SNAPSHOT` too, is no released version.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let mut numbers = text.split('.').map(number);
         let version = Self::new(numbers.next()??, numbers.next()??, numbers.next()??);
@@ -31,7 +29,6 @@ impl Version {
     }
 
     /// Returns true for the 5.x line: proxy, controller, gRPC clients.
-    #[must_use]
     pub fn is_v5(self) -> bool {
         self.major >= 5
     }
@@ -39,7 +36,6 @@ impl Version {
     /// Returns true when a name server that lets clients wait after its start answers them later.
     ///
     /// apache/rocketmq#9182: with `needWaitForService`, 5.1.0 to 5.3.1 refuse everybody again after the first answer.
-    #[must_use]
     pub fn ends_wait_for_name_servers(self) -> bool {
         !(Self::new(5, 1, 0)..=Self::new(5, 3, 1)).contains(&self)
     }
@@ -47,20 +43,17 @@ impl Version {
     /// Returns true when a broker starts under controllers.
     ///
     /// apache/rocketmq#6926: 5.1.2 uses what it has not made yet; mended in 5.1.3.
-    #[must_use]
     pub fn starts_under_controllers(self) -> bool {
         self.is_v5() && self != Self::new(5, 1, 2)
     }
 
     /// Returns the dashboard that fits: 1.0.0 speaks to 4.9.x, 2.1.0 to 5.x.
-    #[must_use]
     pub fn dashboard(self) -> Dashboard {
         let (version, port) = if self.is_v5() { (Self::new(2, 1, 0), 8082) } else { (Self::new(1, 0, 0), 8080) };
         Dashboard { version, port }
     }
 
     /// Returns `ROCKETMQ_HOME` of the official image (apache/rocketmq-docker, `Dockerfile-ubuntu`).
-    #[must_use]
     pub fn image_home(self) -> String {
         format!("/home/rocketmq/rocketmq-{self}")
     }
@@ -71,7 +64,6 @@ macro_rules! facts {
     ($($(#[doc = $doc:literal])+ $fact:ident: $versions:expr;)+) => {
         impl Version {$(
             $(#[doc = $doc])+
-            #[must_use]
             pub fn $fact(self) -> bool {
                 $versions.contains(&(self.major, self.minor, self.patch))
             }

@@ -61,7 +61,6 @@ pub enum Text {
 }
 
 /// Returns true when the name of a key, a variable or an option says that its value is secret.
-#[must_use]
 pub fn is_name(name: &str) -> bool {
     let plain = plain(name);
     let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
@@ -70,7 +69,6 @@ pub fn is_name(name: &str) -> bool {
 }
 
 /// Returns true when a mapping below this name is not secret as a whole: `secret: {secretName: a}` of a volume.
-#[must_use]
 pub fn is_group(name: &str) -> bool {
     let plain = plain(name);
     ["secret", "secrets", "token", "tokens"].iter().any(|end| plain.ends_with(end))
@@ -81,7 +79,6 @@ fn plain(name: &str) -> String {
 }
 
 /// Returns the places of all secrets in a text, in order.
-#[must_use]
 pub fn places(text: &str, kind: Text) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut from = 0;
@@ -105,7 +102,6 @@ fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
 }
 
 /// Returns a text with the mask in the place of each secret.
-#[must_use]
 pub fn hide(text: &str, kind: Text) -> String {
     // In broken JSON the end of a value is unknown, so everything behind the first secret is dropped.
     let is_broken = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
@@ -123,7 +119,6 @@ pub fn hide(text: &str, kind: Text) -> String {
 }
 
 /// Returns a message without the secrets in what it quotes: all that stands between backticks.
-#[must_use]
 pub fn hide_in_quotes(message: &str) -> String {
     if !message.contains('`') {
         return message.to_owned();

@@ -102,7 +102,6 @@ pub enum Kind {
 
 impl Field {
     /// Returns a field whose value may be shown.
-    #[must_use]
     pub const fn new(name: &'static str, kind: Kind, doc: &'static str, doc_zh: &'static str) -> Self {
         let (doc, doc_zh) = if cfg!(feature = "docs") { (doc, doc_zh) } else { ("", "") };
         Self { name, kind, doc, doc_zh, secret: false }
@@ -118,49 +117,41 @@ impl Field {
 
 impl Kind {
     /// Returns a port that is always given.
-    #[must_use]
     pub const fn port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 1, max: 65_535 }
     }
 
     /// Returns a port for which 0 means that `rmq` or Kubernetes chooses.
-    #[must_use]
     pub const fn optional_port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 0, max: 65_535 }
     }
 
     /// Returns a count between two bounds.
-    #[must_use]
     pub const fn count(default: i64, min: i64, max: i64) -> Self {
         Self::Number { default: Some(default), min, max }
     }
 
     /// Returns text that may stay empty.
-    #[must_use]
     pub const fn optional_text(format: &'static Format) -> Self {
         Self::Text { default: Some(""), format }
     }
 
     /// Returns text with a default.
-    #[must_use]
     pub const fn text(default: &'static str, format: &'static Format) -> Self {
         Self::Text { default: Some(default), format }
     }
 
     /// Returns text that must be given.
-    #[must_use]
     pub const fn required_text(format: &'static Format) -> Self {
         Self::Text { default: None, format }
     }
 
     /// Returns true when the value must be given.
-    #[must_use]
     pub fn is_required(&self) -> bool {
         matches!(self, Self::Text { default: None, .. })
     }
 
     /// Returns the fields of the mapping that a value is, or of each mapping in it.
-    #[must_use]
     pub fn below(&self) -> Option<Fields> {
         match self {
             Self::Section(fields) | Self::Rows(fields) | Self::Table { fields, .. } => Some(fields),
@@ -169,7 +160,6 @@ impl Kind {
     }
 
     /// Returns the type as messages and the reference name it, with an article.
-    #[must_use]
     pub fn expected(&self) -> &'static str {
         match self {
             Self::Section(_)
@@ -195,7 +185,6 @@ pub fn each(fields: Fields) -> impl Iterator<Item = &'static Field> {
 }
 
 /// Returns the field with this name.
-#[must_use]
 pub fn find(fields: Fields, name: &str) -> Option<&'static Field> {
     each(fields).find(|field| field.name == name)
 }

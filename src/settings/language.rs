@@ -19,13 +19,11 @@ pub struct Said(pub &'static str, pub &'static str);
 
 impl Said {
     /// Returns the text in a language.
-    #[must_use]
     pub fn text(self, language: Language) -> &'static str {
         language.pick(self.0, self.1)
     }
 
     /// Returns the text with these in the places for them.
-    #[must_use]
     pub fn with(self, language: Language, given: &[&str]) -> String {
         given.iter().fold(self.text(language).to_owned(), |text, one| text.replacen("{}", one, 1))
     }
@@ -33,13 +31,11 @@ impl Said {
 
 impl Language {
     /// Returns what a field is for.
-    #[must_use]
     pub fn doc(self, field: &Field) -> &'static str {
         self.pick(field.doc, field.doc_zh)
     }
 
     /// Returns the first text in English and the second in Chinese.
-    #[must_use]
     pub fn pick<'a>(self, english: &'a str, chinese: &'a str) -> &'a str {
         match self {
             Self::English => english,

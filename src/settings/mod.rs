@@ -37,7 +37,6 @@ use crate::yaml::Node;
 /// # Diagnostics
 ///
 /// What the table does not know, and what does not fit its field.
-#[must_use]
 pub fn read<T: DeserializeOwned>(fields: Fields, tree: &Node, sources: &Sources) -> Report<T> {
     let mut tree = tree.clone();
     unquote(fields, &mut tree);

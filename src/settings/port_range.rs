@@ -14,7 +14,6 @@ pub struct PortRange {
 
 impl PortRange {
     /// Returns the range that `A-B` stands for, if A is a port and not above B.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (first, last) = text.split_once('-')?;
         let port = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?;
@@ -23,7 +22,6 @@ impl PortRange {
     }
 
     /// Returns true when the port lies in the range.
-    #[must_use]
     pub fn contains(self, port: u16) -> bool {
         (self.first..=self.last).contains(&port)
     }

@@ -21,26 +21,22 @@ impl Quantity {
     /// Returns the quantity, or nothing when the text is none or is negative.
     ///
     /// Amounts are rounded up to a thousandth, as Kubernetes does for what it stores.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let milli = milli(text)?;
         Some(Self { text: text.to_owned(), milli })
     }
 
     /// Returns the text.
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.text
     }
 
     /// Returns the amount in whole units (bytes, CPUs), rounded up.
-    #[must_use]
     pub fn units(&self) -> u64 {
         u64::try_from(self.milli.div_ceil(1000)).unwrap_or(u64::MAX)
     }
 
     /// Returns the amount in thousandths, rounded up.
-    #[must_use]
     pub fn milli(&self) -> u64 {
         u64::try_from(self.milli).unwrap_or(u64::MAX)
     }

@@ -13,7 +13,6 @@ type Members = Vec<(&'static str, Value)>;
 ///
 /// It accepts everything that [`read`](super::read) accepts; forms without a pattern and the types of Kubernetes are
 /// checked by `rmq` only. A `null` stands for a value that is not given.
-#[must_use]
 pub fn schema(fields: Fields, title: &str, description: &str, language: Language) -> String {
     let draft = "http://json-schema.org/draft-07/schema#".into();
     let mut root = vec![("$schema", draft), ("title", title.into()), ("description", description.into())];
@@ -86,7 +85,6 @@ fn map(key: &Format, values: Members) -> Members {
 }
 
 /// Returns the default of a field that has one of its own; that of a section is made of its fields.
-#[must_use]
 pub fn default(kind: &Kind) -> Option<Value> {
     match kind {
         Kind::Section(_) | Kind::Any => None,

@@ -9,7 +9,6 @@ use crate::yaml::{Node, Value};
 const NAMED_VALUES: [&str; 2] = ["env", "httpHeaders"];
 
 /// Returns the value of a key of any object with the mask in the place of every secret.
-#[must_use]
 pub fn without_secrets(key: &str, node: &Node) -> Node {
     let mut shown = node.clone();
     Masker::default().free_entry(key, &mut shown);

@@ -31,7 +31,6 @@ use trail::Trail;
 /// # Diagnostics
 ///
 /// `unknown-field` and `wrong-field-type`, all of an object at once; `unchecked-object` for more than 10,000 list items.
-#[must_use]
 pub fn check(object: &Node) -> Diagnostics {
     let root = Trail::Root("");
     if identity(object) != Some(("v1", "List")) {
@@ -50,7 +49,6 @@ pub fn check(object: &Node) -> Diagnostics {
 /// # Diagnostics
 ///
 /// Those of [`check`].
-#[must_use]
 pub fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostics {
     along(node, fragment.word(), &Trail::Root(path), format!("`{path}`"))
 }
@@ -61,7 +59,6 @@ pub fn unquote(node: &mut Node, fragment: Fragment) {
 }
 
 /// Returns true when objects of this kind are checked.
-#[must_use]
 pub fn knows(api_version: &str, kind: &str) -> bool {
     types::of_kind(api_version, kind).is_some()
 }

@@ -164,7 +164,6 @@ words! {
 
 impl Exposure {
     /// Returns true when clients outside come in at all, each broker at an address that the values give.
-    #[must_use]
     pub fn is_open(self) -> bool {
         self != Self::Inside
     }
@@ -172,7 +171,6 @@ impl Exposure {
     /// Returns true when each member of a group has a port of its own, because clients tell them apart by it.
     ///
     /// Load balancers may share an address, and nobody knows before they have one.
-    #[must_use]
     pub fn numbers_members(self) -> bool {
         match self {
             Self::Inside | Self::HostNetwork => false,
@@ -181,13 +179,11 @@ impl Exposure {
     }
 
     /// Returns true when Services take ports of every node for the brokers.
-    #[must_use]
     pub fn has_node_ports(self) -> bool {
         self == Self::NodePort
     }
 
     /// Returns true when clients outside dial the address of the node that the values give to a broker.
-    #[must_use]
     pub fn leads_to_nodes(self) -> bool {
         match self {
             Self::Inside | Self::LoadBalancer => false,

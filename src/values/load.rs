@@ -104,19 +104,16 @@ pub struct Loaded {
 
 impl Loaded {
     /// Returns the place of a value, else of the nearest value around it that an input gives.
-    #[must_use]
     pub fn location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).node.location
     }
 
     /// Returns the place of a key, else of the nearest key around it.
-    #[must_use]
     pub fn key_location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).entry.and_then(|entry| entry.key_location).or_else(|| self.location(path))
     }
 
     /// Returns true when an input gives this value, even if it is the default; a `null` gives nothing.
-    #[must_use]
     pub fn is_set(&self, path: &str) -> bool {
         let walk = path::walk(&self.tree, path);
         walk.is_whole && walk.node.value != crate::yaml::Value::Null
@@ -146,7 +143,6 @@ impl Loaded {
 /// assert_eq!(loaded.location("broker.groups").map(|at| at.source), Some(set));
 /// # Ok::<(), &str>(())
 /// ```
-#[must_use]
 pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
     let (mut merged, mut diagnostics) = (Contribution::default(), Diagnostics::new());
     for input in (0..=LAST_RANK).flat_map(|rank| inputs.iter().filter(move |input| input.rank() == rank)) {

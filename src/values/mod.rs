@@ -23,20 +23,17 @@ use crate::settings::{Language, default, find_path};
 use crate::yaml::Value;
 
 /// Returns the JSON schema of plain values, with descriptions in this language.
-#[must_use]
 pub fn schema(language: Language) -> String {
     let about = language.pick("A RocketMQ cluster on Kubernetes.", "Kubernetes 上的 RocketMQ 集群。");
     crate::settings::schema(ROOT, "rmq values", about, language)
 }
 
 /// Returns the mode of values that say this, in a text that may not be complete yet.
-#[must_use]
 pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }
 
 /// Returns the fields whose defaults depend on the mode, each with the one that it has in this mode.
-#[must_use]
 pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
     let paths = Mode::ALL.iter().filter_map(|mode| fields::of_mode(*mode)).map(|(path, _)| path.to_string());
     let others = paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
@@ -44,7 +41,6 @@ pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
 }
 
 /// Returns the default that a field has in a mode.
-#[must_use]
 pub fn default_at(mode: Mode, path: &str) -> Option<Value> {
     let own = fields::of_mode(mode).filter(|(field, _)| field.to_string() == path);
     let steps: Vec<&str> = path.split('.').collect();

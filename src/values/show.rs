@@ -8,7 +8,6 @@ use crate::yaml::{Mapping, Node, Value, write};
 
 /// Returns the values as YAML; behind each stands a comment with its source: a file with its line and column, the
 /// option that it was given with, or `default`. Secrets are masked.
-#[must_use]
 pub fn show(loaded: &Loaded, sources: &Sources) -> String {
     let mut tree = completed(&loaded.tree);
     secret::mask(ROOT, &mut tree);
@@ -21,7 +20,6 @@ pub fn show(loaded: &Loaded, sources: &Sources) -> String {
 ///
 /// What prints a source window masks them. A file that cannot be read gives none; of an expression that cannot be read,
 /// all that might be a value is one.
-#[must_use]
 pub fn secret_locations(sources: &Sources, inputs: &[Input]) -> Vec<Location> {
     inputs.iter().flat_map(|input| secrets_of(sources, input)).collect()
 }

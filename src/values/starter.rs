@@ -34,7 +34,6 @@ pub struct Starter {
 
 impl Starter {
     /// Returns the call that renders the cluster, without the program.
-    #[must_use]
     pub fn render(&self) -> String {
         let given = |flag: &str, word: &str, default| {
             if word == default { String::new() } else { format!("{flag}{} ", clip(word)) }
@@ -54,7 +53,6 @@ pub enum Storage {
 }
 
 /// Returns the file.
-#[must_use]
 pub fn starter(starter: &Starter) -> String {
     let mut page = Page { language: starter.language, mode: starter.mode, out: head(starter) };
     page.text("mode", starter.mode.word());

@@ -10,7 +10,6 @@ use super::event::{self, Event};
 use super::fault::Fault;
 
 /// Returns true for every character that ends a line for Kubernetes.
-#[must_use]
 pub fn is_break(found: char) -> bool {
     matches!(found, '\n' | '\r') || is_odd(found)
 }

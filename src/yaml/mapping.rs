@@ -29,19 +29,16 @@ pub struct Entry {
 
 impl Mapping {
     /// Returns an empty mapping.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
     /// Returns an empty mapping with room for so many entries.
-    #[must_use]
     pub fn with_capacity(entries: usize) -> Self {
         Self { entries: Vec::with_capacity(entries), index: None }
     }
 
     /// Returns the entry with this name.
-    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Entry> {
         self.entries.get(self.position(key)?)
     }
@@ -92,13 +89,11 @@ impl Mapping {
     }
 
     /// Returns the number of entries.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
     /// Returns true when there is no entry.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }

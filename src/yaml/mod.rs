@@ -36,7 +36,6 @@ pub use tree::{list, mapping};
 
 #[doc(hidden)]
 pub mod colon {
-    #[must_use]
     pub fn advice(text: &str) -> Option<&'static str> {
         let wide = text.contains('：').then_some("type `: `, a colon and a space, instead of `：`");
         wide.or(text.contains(':').then_some("put a space behind the colon: `key: value`"))

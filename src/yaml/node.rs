@@ -35,13 +35,11 @@ pub enum Value {
 
 impl Node {
     /// Returns a node that `rmq` made itself.
-    #[must_use]
     pub fn generated(value: impl Into<Value>) -> Self {
         Self { value: value.into(), location: None }
     }
 
     /// Returns the mapping, if it is one.
-    #[must_use]
     pub fn as_mapping(&self) -> Option<&Mapping> {
         match &self.value {
             Value::Mapping(mapping) => Some(mapping),
@@ -50,7 +48,6 @@ impl Node {
     }
 
     /// Returns the items, if it is a sequence.
-    #[must_use]
     pub fn as_sequence(&self) -> Option<&[Self]> {
         match &self.value {
             Value::Sequence(items) => Some(items),
@@ -59,13 +56,11 @@ impl Node {
     }
 
     /// Returns the items of the list in a field: none where there is no such list.
-    #[must_use]
     pub fn items(&self, field: &str) -> &[Self] {
         self.get(field).and_then(Self::as_sequence).unwrap_or_default()
     }
 
     /// Returns the text, if it is text.
-    #[must_use]
     pub fn as_str(&self) -> Option<&str> {
         match &self.value {
             Value::String(text) => Some(text),
@@ -74,7 +69,6 @@ impl Node {
     }
 
     /// Returns texts, whole numbers and booleans as a line of a config file has them.
-    #[must_use]
     pub fn as_word(&self) -> Option<String> {
         match &self.value {
             Value::String(text) => Some(text.clone()),
@@ -85,13 +79,11 @@ impl Node {
     }
 
     /// Returns true when nothing stands where the value is read, as behind the key of `limits:`.
-    #[must_use]
     pub fn is_blank(&self) -> bool {
         self.value == Value::Null && self.location.is_some_and(|location| location.span.range().is_empty())
     }
 
     /// Returns the value of a name, if this is a mapping that has it.
-    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Self> {
         self.as_mapping()?.get(key).map(|entry| &entry.value)
     }
@@ -99,7 +91,6 @@ impl Node {
 
 impl Value {
     /// Returns the name of the type with its article, as messages print it.
-    #[must_use]
     pub fn type_name(&self) -> &'static str {
         match self {
             Self::Null => "null",

@@ -68,7 +68,6 @@ fn read(mut builder: Builder, text: &str, span: Span) -> Result<Node, Fault> {
 }
 
 /// Returns the finding for a separator line that Kubernetes refuses.
-#[must_use]
 pub fn split_diagnostic(source: SourceId, error: super::SplitError) -> Diagnostic {
     Diagnostic::error(code::INVALID_YAML, "a line that begins with `---` goes on with text")
         .at(Location { source, span: error.line })

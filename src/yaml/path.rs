@@ -21,7 +21,6 @@ pub enum Step {
 
 impl FieldPath {
     /// Returns the path of the root.
-    #[must_use]
     pub fn root() -> Self {
         Self::default()
     }
@@ -63,7 +62,6 @@ impl FieldPath {
     }
 
     /// Returns the steps from the root down.
-    #[must_use]
     pub fn steps(&self) -> &[Step] {
         &self.steps
     }
@@ -97,7 +95,6 @@ fn is_identifier(name: &str) -> bool {
 
 impl Node {
     /// Returns the value at a path, if there is one.
-    #[must_use]
     pub fn at(&self, path: &FieldPath) -> Option<&Self> {
         path.steps.iter().try_fold(self, |node, step| match (&node.value, step) {
             (Value::Mapping(mapping), Step::Key(name)) => mapping.get(name).map(|entry| &entry.value),
@@ -116,7 +113,6 @@ impl Node {
     }
 
     /// Returns true when both hold the same values, wherever they were written; the order of names does not count.
-    #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
         match (&self.value, &other.value) {
             (Value::Sequence(ours), Value::Sequence(theirs)) => {

@@ -12,13 +12,11 @@ const PLAIN_LIMIT: usize = 128;
 const UNITS: &[&str] = &["m", "k", "Ki", "M", "Mi", "G", "Gi", "T", "Ti", "P", "Pi", "s", "h"];
 
 /// Returns the text as a scalar of a block collection: plain where no reader takes it for something else, else quoted.
-#[must_use]
 pub fn scalar(text: &str) -> Cow<'_, str> {
     if is_plain_safe(text) { Cow::Borrowed(text) } else { Cow::Owned(quoted(text)) }
 }
 
 /// Returns the text in double quotes; the result is valid JSON too.
-#[must_use]
 pub fn quoted(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
     out.push('"');
@@ -33,7 +31,6 @@ pub fn quoted(text: &str) -> String {
 
 /// Returns the text as a `|` block with its lines at `indent`, without a final line end; quoted where a block could be
 /// read back as another text.
-#[must_use]
 pub fn literal(text: &str, indent: usize) -> String {
     let Some(body) = literal_body(text) else { return quoted(text) };
     if indent == 0 {

@@ -37,7 +37,6 @@ fn word(text: &str) -> Option<Value> {
 }
 
 /// Returns what one of the words for true and false says.
-#[must_use]
 pub fn flag(text: &str) -> Option<bool> {
     match word(text)? {
         Value::Bool(flag) => Some(flag),
@@ -46,7 +45,6 @@ pub fn flag(text: &str) -> Option<bool> {
 }
 
 /// Returns the whole number that a text says in the one way in which every reader understands it.
-#[must_use]
 pub fn whole(text: &str) -> Option<i64> {
     text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
@@ -108,7 +106,6 @@ fn timestamp(text: &str) -> Option<Value> {
 }
 
 /// Returns the bytes of a text in base64 as Go reads it: line ends do not count.
-#[must_use]
 pub fn base64(text: &str) -> Option<Vec<u8>> {
     let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
     let body = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);

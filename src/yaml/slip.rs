@@ -45,13 +45,11 @@ fn meant(found: char) -> Option<char> {
 }
 
 /// Returns true for characters that look like a space or like nothing.
-#[must_use]
 pub fn is_invisible(found: char) -> bool {
     matches!(meant(found), Some(NOTHING | ' '))
 }
 
 /// Returns the text with what was meant: without quotes that were typed as others, and without blanks around it.
-#[must_use]
 pub fn corrected(text: &str) -> String {
     let typed: String =
         text.chars().map(|found| meant(found).unwrap_or(found)).filter(|typed| *typed != NOTHING).collect();
@@ -60,13 +58,11 @@ pub fn corrected(text: &str) -> String {
 }
 
 /// Returns true for all characters that stand in the place of others.
-#[must_use]
 pub fn is_odd(found: char) -> bool {
     meant(found).is_some()
 }
 
 /// Returns a finding as one about the first such character at its place in the text.
-#[must_use]
 pub fn named(found: &Diagnostic, text: &str) -> Option<Diagnostic> {
     let Location { source, span } = found.location?;
     let Slip { range, message, help } = first(text.get(span.range())?, |_, _| true)?;
@@ -98,7 +94,6 @@ fn first(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<Slip> {
 }
 
 /// Returns what to do about a blank that is missing in a text that was meant as more than one value.
-#[must_use]
 pub fn advice(text: &str) -> Option<&'static str> {
     let is_item = |line: &str| line.strip_prefix('-').is_some_and(|item| item.starts_with(char::is_alphanumeric));
     if text.lines().any(|line| is_item(line.trim_start())) {

@@ -14,7 +14,6 @@ use super::{Mapping, Node, Value};
 const KEY_LIMIT: usize = 1000;
 
 /// Returns a whole document, ended by a line end.
-#[must_use]
 pub fn document(node: &Node) -> String {
     let mut out = block(node, 0);
     out.push('\n');
@@ -22,14 +21,12 @@ pub fn document(node: &Node) -> String {
 }
 
 /// Returns a text with the line ends of a document: those of its first line.
-#[must_use]
 pub fn with_line_ends_of(document: &str, text: String) -> String {
     let is_crlf = document.split_once('\n').is_some_and(|(first, _)| first.ends_with('\r'));
     if is_crlf { text.replace('\n', "\r\n") } else { text }
 }
 
 /// Returns a value in block style: every line, the first included, begins with `indent` blanks; no final line end.
-#[must_use]
 pub fn block(node: &Node, indent: usize) -> String {
     let mut out = String::new();
     push_block(&mut out, node, indent);
@@ -49,7 +46,6 @@ pub fn push_block_entry(out: &mut String, key: &str, value: &Node, indent: usize
 }
 
 /// Returns a value in one line, in brackets and quotes: valid YAML and, but for keys beyond 1,000 characters, JSON.
-#[must_use]
 pub fn flow(node: &Node) -> String {
     let mut out = String::new();
     push_flow(&mut out, node);

@@ -29,7 +29,6 @@ const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + MACHINE_LENGTH + 8 +
 const CHUNK: usize = 256 << 10;
 
 /// Returns the file for what the compiler made.
-#[must_use]
 pub fn seal(mut code: Vec<u8>, version: &str, machine: &str) -> Vec<u8> {
     let length = code.len() + FOOTER_LENGTH;
     code.extend(MAGIC);
@@ -43,7 +42,6 @@ pub fn seal(mut code: Vec<u8>, version: &str, machine: &str) -> Vec<u8> {
 }
 
 /// Returns the machine for which this program is built.
-#[must_use]
 pub fn machine() -> String {
     format!("{}-{}", std::env::consts::ARCH, std::env::consts::OS)
 }

@@ -6,7 +6,6 @@
 use wasmtime::Config;
 
 /// Returns the configuration with which the guest is run, and compiled.
-#[must_use]
 pub fn config() -> Config {
     let mut config = Config::new();
     // The time limit.

@@ -31,7 +31,6 @@ pub struct Call {
 }
 
 /// Runs the call of this process and returns its exit code.
-#[must_use]
 pub fn main() -> ExitCode {
     let words: Vec<OsString> = std::env::args_os().collect();
     let name = words.first().map_or_else(|| "rmq".to_owned(), |word| name(word));

@@ -110,7 +110,6 @@ const TOPIC: &str = "my-topic";
 const GROUP: &str = "my-group";
 
 /// Returns the language that a word stands for.
-#[must_use]
 pub fn language(word: &str) -> Option<&'static Language> {
     ALL.iter().copied().find(|language| language.word == word)
 }
@@ -146,7 +145,6 @@ pub fn files(cluster: &Access, language: &Language, position: Position) -> Resul
 }
 
 /// Returns the command that makes a topic; nothing without a toolbox to run it in.
-#[must_use]
 pub fn topic_command(cluster: &Access, topic: &str) -> Option<String> {
     let toolbox = cluster.has_toolbox.then(|| naming::toolbox(&cluster.release.name))?;
     let (namespace, cluster_name) = (&cluster.release.namespace, &cluster.cluster_name);

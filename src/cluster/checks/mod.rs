@@ -152,7 +152,6 @@ pub const ALL: &[&Check] = &[
 ///
 /// # Diagnostics
 /// The codes of [`ALL`].
-#[must_use]
 pub fn run(cluster: &Cluster) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let model = Model::from(cluster);
@@ -173,7 +172,6 @@ pub fn run(cluster: &Cluster) -> Diagnostics {
 ///
 /// # Diagnostics
 /// Those of [`ALL`] that do not need values.
-#[must_use]
 pub fn judge(model: &Model) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for check in ALL {

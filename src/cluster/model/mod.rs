@@ -46,7 +46,6 @@ pub struct Model {
 
 impl Model {
     /// Returns whose config keys no check could look at, each with the reason.
-    #[must_use]
     pub fn unseen(&self) -> Vec<String> {
         let why = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
         self.brokers.iter().filter_map(|one| Some(format!("{}: {}", one.label, why(one)?))).collect()
@@ -64,7 +63,6 @@ pub enum Road {
 
 impl Road {
     /// Returns the words for whoever reads them: what values call one thing, manifests call another.
-    #[must_use]
     pub fn words(self, values: impl Into<Sentence>, manifests: impl Into<Sentence>) -> Sentence {
         match self {
             Self::Values => values.into(),
@@ -152,7 +150,6 @@ pub struct Acknowledged {
 
 impl Brokers {
     /// Returns true when the members of a group are known to stay equal in this way.
-    #[must_use]
     pub fn is_in(&self, mode: Mode) -> bool {
         self.mode.as_ref() == Ok(&mode)
     }

@@ -90,7 +90,6 @@ impl From<&Cluster> for Access {
 
 impl Access {
     /// Returns every host that a client may dial, as a certificate names them: a new Pod changes none.
-    #[must_use]
     pub fn hosts(&self) -> BTreeSet<String> {
         let in_headless = |one: &Endpoint| one.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
         let of_service = |one: &Endpoint| {

@@ -33,7 +33,6 @@ pub struct Endpoint {
 
 impl Endpoint {
     /// Returns true for the port of a proxy at which clients speak gRPC.
-    #[must_use]
     pub fn is_grpc(&self) -> bool {
         self.role == Role::Proxy && self.port == u32::from(ports::PROXY_GRPC)
     }
@@ -65,7 +64,6 @@ impl Outside {
     }
 
     /// Returns what clients dial: the name, else the address.
-    #[must_use]
     pub fn host(&self) -> &str {
         self.name.as_deref().unwrap_or(&self.address)
     }

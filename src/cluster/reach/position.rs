@@ -136,7 +136,6 @@ impl Position {
 
 impl Access {
     /// Returns what a client needs that runs there: to reach the brokers, or where it cannot, a proxy.
-    #[must_use]
     pub fn reach(&self, position: Position) -> Reach {
         let brokers = self.reach_brokers(position);
         let proxy = (brokers.verdict == Verdict::Fails).then(|| self.reach_by_proxy(position));
@@ -145,7 +144,6 @@ impl Access {
     }
 
     /// Returns what a client needs that works with brokers alone.
-    #[must_use]
     pub fn reach_brokers(&self, position: Position) -> Reach {
         let endpoints = &self.endpoints;
         let (verdict, reason, remedy) = self.judge(position);

@@ -7,7 +7,6 @@ use crate::cluster::Role;
 
 impl Access {
     /// Returns what a client needs that runs there and speaks gRPC, which brokers do not.
-    #[must_use]
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
         let refused = |reason: Said, remedy: Said| Reach::new(position, Verdict::Fails, reason, Some(remedy));
         let Some(proxy) = self.proxy(true) else { return refused(sentences::NO_PROXY, sentences::HAVE_PROXIES) };

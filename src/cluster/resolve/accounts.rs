@@ -39,14 +39,12 @@ fn rules(input: &Input<'_>, index: usize, user: &User, diagnostics: &mut Diagnos
 }
 
 /// Returns the command that makes the Secret of an account with a random password.
-#[must_use]
 pub fn command(namespace: &str, secret: &str, is_admin: bool) -> String {
     let name = if is_admin { " --from-literal=username=admin" } else { "" };
     format!("kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}", password())
 }
 
 /// Returns a shell expression that gives a random password.
-#[must_use]
 pub fn password() -> &'static str {
     "$(head -c 99 /dev/urandom | base64 -w 0 | tr -d +/= | head -c 32)"
 }

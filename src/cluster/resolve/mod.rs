@@ -74,7 +74,6 @@ impl Input<'_> {
 ///
 /// # Diagnostics
 /// RMQ013 for nodes without an address and for names that a Pod has already, RMQ015 and RMQ016 for the release, RMQ017 for keys without effect, RMQ018 and RMQ019 for the version.
-#[must_use]
 pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster> {
     let mut diagnostics = Diagnostics::new();
     let input = Input { loaded, values: &loaded.values };

@@ -30,7 +30,6 @@ struct Wish<'a> {
 
 impl RequestedRelease {
     /// Returns the Kubernetes namespace of objects that name none, where the caller is sure of it.
-    #[must_use]
     pub fn known_namespace(&self) -> Option<&str> {
         self.namespace.as_deref().or_else(|| self.helm_wish())
     }

@@ -26,7 +26,6 @@ pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagno
 }
 
 /// Returns the command that makes the Secret of a certificate.
-#[must_use]
 pub fn command(namespace: &str, secret: &str) -> String {
     format!("kubectl -n {namespace} create secret tls {secret} --cert=tls.crt --key=tls.key")
 }

@@ -79,7 +79,6 @@ impl Key {
 
 impl Zone {
     /// Returns true when a name, in lower case and with its dot, is in the zone.
-    #[must_use]
     pub fn holds(&self, name: &str) -> bool {
         match self {
             Self::Domain(domain) if domain == "." => true,

@@ -84,7 +84,6 @@ impl Corefile {
 
 impl Directive {
     /// Returns true when a plugin can have such a name.
-    #[must_use]
     pub fn is_plugin(&self) -> bool {
         let is_usual = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
         !self.name.is_empty() && self.name.bytes().all(is_usual)

@@ -85,7 +85,6 @@ impl Distribution {
     }
 
     /// Returns what a word stands for.
-    #[must_use]
     pub fn parse(word: &str) -> Option<&'static Self> {
         ALL.into_iter().find(|distribution| distribution.word == word)
     }
@@ -97,7 +96,6 @@ impl Distribution {
     ///
     /// RMQ029 and RMQ030 as [`super::snippet`]; RMQ040 for a strategy that cannot work there, RMQ041 to RMQ044 as
     /// [`remarks::remarks`].
-    #[must_use]
     pub fn custom(
         &self,
         cluster: &Access,

@@ -98,7 +98,6 @@ fn chosen(mut holders: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostic
 
 impl Live<'_> {
     /// Returns true when the Corefile stands in quotes, its lines on one.
-    #[must_use]
     pub fn is_quoted(&self) -> bool {
         self.places.is_quoted()
     }
@@ -126,7 +125,6 @@ impl Live<'_> {
     }
 
     /// Returns a warning where somebody else restores the `ConfigMap`.
-    #[must_use]
     pub fn managed(&self) -> Option<Diagnostic> {
         let Holder { tree, path, .. } = self.holder.as_ref()?;
         owner::look(tree.at(path)?)

@@ -56,7 +56,6 @@ const MOST_BYTES: usize = 1 << 20;
 ///
 /// RMQ023 for more than a `ConfigMap` holds, RMQ029 for a cluster without names, RMQ031 for a Corefile that CoreDNS does
 /// not load, RMQ032 for a text that is none, RMQ033 to RMQ038 for what would break.
-#[must_use]
 pub fn merge(cluster: &Access, text: &str, places: &Places, job: Job, port: Option<u16>) -> Report<String> {
     let mut found = Diagnostics::new();
     let merged = merged(cluster, text, places, job, port, &mut found);

@@ -26,13 +26,11 @@ enum Form {
 
 impl Places {
     /// Returns the places of a text that is a Corefile.
-    #[must_use]
     pub fn whole(source: SourceId) -> Self {
         Self { source, form: Form::Whole, gap: 0..0 }
     }
 
     /// Returns the places of a Corefile that is a string of a YAML document: `written` is its form in `stream`.
-    #[must_use]
     pub fn string(source: SourceId, stream: &str, written: Span, corefile: &str) -> Self {
         let quoted = || {
             let starts = corefile.match_indices('\n').map(|(end, _)| end + 1);

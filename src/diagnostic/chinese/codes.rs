@@ -64,7 +64,6 @@ const MEANINGS: &[(u16, &str)] = &[
 ];
 
 /// Returns what a code of the blocks 0xx and 1xx means, in Chinese.
-#[must_use]
 pub fn meaning(code: Code) -> Option<&'static str> {
     MEANINGS.iter().find(|(number, _)| *number == code.number).map(|(_, meaning)| *meaning)
 }

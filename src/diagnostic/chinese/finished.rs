@@ -6,7 +6,6 @@ use super::{TABLES, filled, pairs};
 const DEPTH: usize = 4;
 
 /// Returns a sentence in Chinese, when it is known.
-#[must_use]
 pub fn sentence(english: &str) -> Option<String> {
     // Reports join what they say about the lines of a config file.
     let notes = english.split(", line ").enumerate().map(|(index, note)| match index {

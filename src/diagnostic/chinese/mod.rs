@@ -25,7 +25,6 @@ static SENTENCES: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
 });
 
 /// Returns the findings with every sentence that is known in Chinese.
-#[must_use]
 pub fn findings(found: &Diagnostics) -> Diagnostics {
     found.iter().cloned().map(finding).collect()
 }
@@ -44,7 +43,6 @@ fn finding(mut found: Diagnostic) -> Diagnostic {
 }
 
 /// Returns a sentence in Chinese, when it is known. What stands in its gaps stays, unless it is a sentence or a word of ours.
-#[must_use]
 pub fn said_in_chinese(sentence: &Sentence) -> Option<String> {
     let gaps = sentence.gaps().iter().map(|gap| match gap {
         Gap::Sentence(inner) => said_in_chinese(inner).unwrap_or_else(|| inner.to_string()),

@@ -8,7 +8,6 @@ use crate::yaml::FieldPath;
 
 impl Finder {
     /// Returns the `ConfigMaps` that Pods mount and nobody has shown.
-    #[must_use]
     pub fn missing_maps(&self) -> Vec<Identity> {
         let mut missing: Vec<Identity> = Vec::new();
         for Candidate { workload, .. } in &self.candidates {

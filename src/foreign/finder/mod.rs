@@ -151,7 +151,6 @@ impl Finder {
     }
 
     /// Puts together what was seen; `read` reads a document again, for the `ConfigMaps` in it that matter.
-    #[must_use]
     pub fn finish(mut self, read: &mut dyn FnMut(usize) -> Option<Node>) -> Found {
         self.leave_owned();
         scaler::scale(&self.scalers, self.candidates.iter_mut().map(|candidate| &mut candidate.workload));

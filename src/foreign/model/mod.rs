@@ -23,7 +23,6 @@ use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType};
 
 impl Model {
     /// Takes the model from manifests; `sources` hold their texts.
-    #[must_use]
     pub fn of_manifests(found: &Found, sources: &Sources) -> Self {
         let manifests = Manifests { found, sources, lineup: Lineup::of(found) };
         let parts = |role: Role| found.parts.iter().filter(move |part| part.role == role);

@@ -125,7 +125,6 @@ fn passwords(scene: &Scene<'_>, found: &mut Vec<Diagnostic>) {
 /// Checks a file of accounts.
 ///
 /// **Invariant:** no finding holds a password.
-#[must_use]
 pub fn accounts_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     let (Some(whole), text) = (file.text.location, &file.text) else { return Diagnostics::new() };
     let Ok(node) = yaml::parse(whole.source, text, Span::new(0, text.len()), Duplicates::LastWins) else {

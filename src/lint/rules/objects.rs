@@ -39,7 +39,6 @@ const REMOVED: [(&str, &str, &str); 9] = [
 ];
 
 /// Returns what is wrong with an object that does not say of which API it is.
-#[must_use]
 pub fn without_version(object: &Object<'_>) -> Option<Diagnostic> {
     let identity = &object.identity;
     let is_nameless = identity.api_version.is_empty() && !identity.kind.is_empty() && !identity.name.is_empty();
@@ -50,7 +49,6 @@ pub fn without_version(object: &Object<'_>) -> Option<Diagnostic> {
 }
 
 /// Returns what to say of a workload that stands again further down in its file.
-#[must_use]
 pub fn stands_twice(workload: &Workload) -> Diagnostic {
     let message = say!(
         "nothing comes of this object: {} stands once more below, and Kubernetes keeps the last",

@@ -31,13 +31,11 @@ pub struct Tongue {
 }
 
 /// Returns the report as text; without a result there are only findings.
-#[must_use]
 pub fn text(sources: &Sources, done: &Report<PostRendered>, translate: Translate) -> String {
     text_in(sources, done, Tongue { text: translate, sentence: |_| None })
 }
 
 /// Returns the report as [`text`] does, in the language of the reader.
-#[must_use]
 pub fn text_in(sources: &Sources, done: &Report<PostRendered>, tongue: Tongue) -> String {
     let mut out = Text { text: String::new(), tongue };
     done.value.iter().for_each(|done| out.push_spared(done));
@@ -194,7 +192,6 @@ pub(super) fn shown(value: Option<&str>) -> String {
 }
 
 /// Returns the report as one JSON object.
-#[must_use]
 pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
     let result = done.value.as_ref();
     let lint = result.map(|done| done.lint(sources)).unwrap_or_default();

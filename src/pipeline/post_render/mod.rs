@@ -29,7 +29,6 @@ use crate::values::Input;
 /// # Diagnostics
 ///
 /// `EMPTY_STREAM` unless it is allowed.
-#[must_use]
 pub fn pass_by(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(stream);
     if !config.allow_empty && documents::is_without_objects(&text) {
@@ -52,7 +51,6 @@ pub fn pass_by(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
 /// [`render()`](crate::pipeline::render()) finds in a `RocketMQCluster`; `CONTRADICTION` for two of them that take the
 /// same name or node port; `WRONG_KIND` for another kind of our API group; `NOT_READ_BACK` for a change that cannot be
 /// written.
-#[must_use]
 pub fn post_render(
     sources: &Sources,
     stream: SourceId,
@@ -84,7 +82,6 @@ fn no_object(source: SourceId, text: &str) -> Diagnostic {
 /// # Diagnostics
 ///
 /// As of [`post_render`], and warnings about documents of others that cannot be read.
-#[must_use]
 pub fn post_render_in_full(
     sources: &Sources,
     stream: SourceId,
@@ -109,7 +106,6 @@ fn read(
 }
 
 /// Returns the `RocketMQCluster` documents of a stream as inputs: whoever prints findings masks the secrets in them.
-#[must_use]
 pub fn cluster_documents(sources: &Sources, stream: SourceId) -> Vec<Input> {
     let text = sources.text(stream);
     if let Some(list) = documents::resource_list(stream, text) {

@@ -34,7 +34,6 @@ impl PostRendered {
     }
 
     /// Returns what is wrong with the RocketMQ in the stream, as [`lint`](crate::pipeline::lint()) says; it passes all the same.
-    #[must_use]
     pub fn lint(&self, sources: &Sources) -> Diagnostics {
         let mut found = checks::judge(&Model::of_manifests(&self.found, sources));
         found.sort();

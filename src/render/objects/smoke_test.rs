@@ -14,7 +14,6 @@ const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 const MARGIN: u32 = 60;
 
 /// Returns the seconds after which Kubernetes ends the Job.
-#[must_use]
 pub fn deadline(cluster: &Cluster) -> u32 {
     cluster.smoke_test.timeout.saturating_add(MARGIN)
 }

@@ -127,7 +127,6 @@ pub struct Key {
 
 impl Key {
     /// Returns true when the class takes it as text, which later versions trim: words out of a list are text, too.
-    #[must_use]
     pub fn is_text(&self) -> bool {
         matches!(self.kind, KeyType::String | KeyType::Enum(_))
     }
@@ -144,7 +143,6 @@ pub struct VersionRange {
 
 impl VersionRange {
     /// Returns true when the version lies inside.
-    #[must_use]
     pub fn contains(self, version: Version) -> bool {
         self.first.is_none_or(|first| first <= version) && self.last.is_none_or(|last| version <= last)
     }

@@ -19,7 +19,6 @@ mod table;
 mod value;
 
 /// Returns what a key does, in English and in Chinese, where people ask about it often.
-#[must_use]
 pub fn about(key: &str) -> Option<[&'static str; 2]> {
     let mut lines = include_str!("about.txt").lines().skip(1);
     lines.by_ref().find(|line| *line == key)?;

@@ -71,13 +71,11 @@ impl Table {
     }
 
     /// Returns the version whose keys these are.
-    #[must_use]
     pub fn version(self) -> Version {
         self.version
     }
 
     /// Returns the key of this spelling, if the program that reads the file knows it.
-    #[must_use]
     pub fn key(self, file: ConfigFile, name: &str) -> Option<Key> {
         file.classes(self.version).iter().find_map(|class| {
             let line = class.lines(name).find(|line| line.versions.contains(self.version))?;
@@ -95,7 +93,6 @@ impl Table {
     }
 
     /// Returns a key of `broker.conf`.
-    #[must_use]
     pub fn broker_key(self, name: &str) -> Option<Key> {
         self.key(ConfigFile::Broker, name)
     }
@@ -106,7 +103,6 @@ impl Table {
     }
 
     /// Returns why this table lacks a key that others have; nothing when it has the key or when none has it.
-    #[must_use]
     pub fn absence(self, file: ConfigFile, name: &str) -> Option<Absence> {
         let ranges = versions_with(file, name);
         if ranges.iter().any(|range| range.contains(self.version)) {
@@ -164,7 +160,6 @@ pub enum TableMatch {
 
 impl TableMatch {
     /// Returns the table, if there is one.
-    #[must_use]
     pub fn table(self) -> Option<Table> {
         match self {
             Self::Exact(table) | Self::Older { table, .. } | Self::Newest(table) => Some(table),
@@ -174,7 +169,6 @@ impl TableMatch {
 }
 
 /// Returns the table that speaks for a version.
-#[must_use]
 pub fn for_version(version: Version) -> TableMatch {
     let older = versions().rev().find(|known| *known <= version);
     match (older, after(version)) {
@@ -187,7 +181,6 @@ pub fn for_version(version: Version) -> TableMatch {
 }
 
 /// Returns the versions in which the file may hold this key, oldest first; empty when none knows it.
-#[must_use]
 pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
     let all: Vec<Version> = versions().collect();
     let has = |version: &Version| Table { version: *version }.key(file, name).is_some();

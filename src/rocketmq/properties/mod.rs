@@ -11,7 +11,6 @@ use std::fmt::Write as _;
 pub use read::{Entry, read};
 
 /// Returns a file: one `key=value` a line, in the given order.
-#[must_use]
 pub fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     let mut text = String::new();
     for (key, value) in entries {
@@ -21,13 +20,11 @@ pub fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> Strin
 }
 
 /// Returns a value as it has to be written behind `key=`, so that it is read back as it is.
-#[must_use]
 pub fn escape_value(value: &str) -> Cow<'_, str> {
     escape(value, |index, character| character == '\\' || (index == 0 && character == ' '))
 }
 
 /// Returns a key as it has to be written before `=`, so that it is read back as it is.
-#[must_use]
 pub fn escape_key(key: &str) -> Cow<'_, str> {
     escape(key, |_, character| matches!(character, '\\' | ' ' | '=' | ':' | '#' | '!'))
 }

@@ -18,7 +18,6 @@ pub struct Entry {
 }
 
 /// Returns the entries of a file in order; of a key that stands twice the last one counts.
-#[must_use]
 pub fn read(text: &str) -> Vec<Entry> {
     let mut entries = Vec::new();
     let (mut start, mut line) = (0, 1);

@@ -52,7 +52,6 @@ pub struct Reference<'a> {
 
 impl<'a> Reference<'a> {
     /// Reads a reference; returns nothing for a text that container runtimes refuse.
-    #[must_use]
     pub fn parse(text: &'a str) -> Option<Self> {
         let (rest, digest) = text.split_once('@').map_or((text, None), |(rest, digest)| (rest, Some(digest)));
         let tagged = rest.rsplit_once(':').filter(|(_, tag)| !tag.contains('/'));
@@ -71,7 +70,6 @@ impl<'a> Reference<'a> {
     }
 
     /// Returns registry and path as runtimes complete them: `nginx` is `docker.io/library/nginx`.
-    #[must_use]
     pub fn repository(&self) -> String {
         match self.registry {
             Some(registry) if registry != "docker.io" => format!("{registry}/{}", self.path),

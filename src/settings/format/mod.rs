@@ -46,7 +46,6 @@ pub enum Refusal {
 
 impl Format {
     /// Returns true when the text has the form.
-    #[must_use]
     pub fn accepts(&self, text: &str) -> bool {
         (self.check)(text).is_ok()
     }

@@ -135,7 +135,6 @@ fn takes_blanks(head: &str) -> bool {
 }
 
 /// Returns true when Java takes a second option in the text for a part of the first.
-#[must_use]
 pub fn hides_option(text: &str) -> bool {
     text.starts_with('-') && [" -D", " -X", " --"].iter().any(|start| text.contains(start))
 }
@@ -165,7 +164,6 @@ pub const INTERVAL: Format = Format {
 };
 
 /// Returns the seconds of a [`DURATION`].
-#[must_use]
 pub fn seconds(text: &str) -> Option<u32> {
     let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
 

@@ -54,7 +54,6 @@ section! {
 
 impl Ingress {
     /// Returns the port at which ingress controllers serve it.
-    #[must_use]
     pub fn port(&self) -> u16 {
         if self.tls_secret.is_empty() { 80 } else { 443 }
     }

@@ -4,7 +4,6 @@ use super::Change;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// Returns changes that make `before` the same as `after`, as small as they can be without moving items of lists.
-#[must_use]
 pub fn between(before: &Node, after: &Node) -> Vec<Change> {
     let mut changes = Vec::new();
     compare(before, after, &FieldPath::root(), &mut changes);

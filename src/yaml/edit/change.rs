@@ -22,7 +22,6 @@ pub enum Change {
 
 impl Change {
     /// Returns the place that changes.
-    #[must_use]
     pub fn path(&self) -> &FieldPath {
         match self {
             Self::Set(path, _)

@@ -195,7 +195,6 @@ fn difference(before: &str, after: &str) -> Edit {
 }
 
 /// Returns a text with its edits made; edits that overlap an earlier one are left out.
-#[must_use]
 pub fn apply(text: &str, edits: &[Edit]) -> String {
     let sorted = in_order(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
     let mut out = String::with_capacity(text.len() + edits.iter().map(|(_, new)| new.len()).sum::<usize>());

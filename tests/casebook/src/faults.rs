@@ -18,7 +18,6 @@ pub struct Fault {
 }
 
 /// Returns the findings that the comments of a file expect.
-#[must_use]
 pub fn expected(text: &str) -> Vec<String> {
     text.lines().filter_map(|line| line.strip_prefix("#! ")).map(str::to_owned).collect()
 }

@@ -27,7 +27,6 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns what is wrong with the value of a key, if RocketMQ does not read it as it is written; of an unknown version,
 /// only what none of them reads.
-#[must_use]
 pub fn misread(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
     let is_trimmed = key.is_text() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
@@ -37,7 +36,6 @@ pub fn misread(key: &Key, value: &Fact<String>, version: Option<Version>) -> Opt
 }
 
 /// Returns what a value should have been, as a clause.
-#[must_use]
 pub fn expected(problem: ValueProblem) -> Sentence {
     match problem {
         ValueProblem::OuterBlanks => "expected no blank at either end".into(),

@@ -51,7 +51,6 @@ const OF_MODES: &[(&str, &[Mode], &str)] = &[
 ];
 
 /// Returns true for a key of broker.conf that `rmq` works out from other values.
-#[must_use]
 pub fn is_derived(key: &str) -> bool {
     DERIVED.iter().any(|(derived, _)| *derived == key) || OF_MODES.iter().any(|(derived, ..)| *derived == key)
 }

@@ -51,13 +51,11 @@ fn finding(road: Road, keys: KnownKeys, version: Version, entry: &ConfigEntry) -
 
 /// Up to 4.4 `mapped` was `maped`. Under its new name such a line would count again, and a broker whose files have another
 /// size does not start.
-#[must_use]
 pub fn is_better_ignored(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
 
 /// Returns why a version does not read a key, as a clause without its subject.
-#[must_use]
 pub fn absent(absence: Absence) -> Sentence {
     match absence {
         Absence::Until(version) => say!("exists from {} on", version),
