@@ -47,43 +47,43 @@ mod version_unfit;
 
 use crate::cluster::Cluster;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Code, Diagnostics, Severity};
 
-pub use broker_value_type::{expected, misread};
+pub(crate) use broker_value_type::{expected, misread};
 pub use derived_broker_key::is_derived;
-pub use password_in_config::finding as password;
+pub(crate) use password_in_config::finding as password;
 pub use ports::{needs_other_range, taken as node_ports};
-pub use unknown_broker_key::{absent, is_better_ignored};
+pub(crate) use unknown_broker_key::{absent, is_better_ignored};
 
 /// The code of a config key that nobody reads.
-pub const UNKNOWN_KEY: Code = unknown_broker_key::CHECK.code;
+pub(crate) const UNKNOWN_KEY: Code = unknown_broker_key::CHECK.code;
 
 /// The code of passwords that lie where many may read them.
-pub const PASSWORD_IN_CONFIG: Code = password_in_config::CHECK.code;
+pub(crate) const PASSWORD_IN_CONFIG: Code = password_in_config::CHECK.code;
 
 /// The code of memory that a process needs and does not get.
-pub const HEAP_ABOVE_LIMIT: Code = heap_above_limit::CHECK.code;
+pub(crate) const HEAP_ABOVE_LIMIT: Code = heap_above_limit::CHECK.code;
 
 /// The code of a config key that does nothing in the mode that is chosen.
-pub const INEFFECTIVE_KEY: Code = ineffective_broker_key::CHECK.code;
+pub(crate) const INEFFECTIVE_KEY: Code = ineffective_broker_key::CHECK.code;
 
 /// The code of members of a group that may share a node.
-pub const SHARED_NODE: Code = shared_node::CHECK.code;
+pub(crate) const SHARED_NODE: Code = shared_node::CHECK.code;
 
 /// The code of a Raft group with a number of members that helps nobody.
-pub const RAFT_GROUP_SIZE: Code = raft_group_size::CHECK.code;
+pub(crate) const RAFT_GROUP_SIZE: Code = raft_group_size::CHECK.code;
 
 /// The code of a dashboard that lets everybody in.
-pub const CONSOLE_WITHOUT_LOGIN: Code = console_without_login::CHECK.code;
+pub(crate) const CONSOLE_WITHOUT_LOGIN: Code = console_without_login::CHECK.code;
 
 /// The code of a store that goes with its Pod.
-pub const STORAGE_EPHEMERAL: Code = storage_ephemeral::CHECK.code;
+pub(crate) const STORAGE_EPHEMERAL: Code = storage_ephemeral::CHECK.code;
 
 /// The code of brokers that share name and id.
-pub const TWINS: Code = broker_name_clash::CHECK.code;
+pub(crate) const TWINS: Code = broker_name_clash::CHECK.code;
 
 /// The codes of node ports that the API server refuses, whoever wrote them.
-pub const REFUSED_NODE_PORTS: [Code; 2] = [node_port_out_of_range::CHECK.code, port_clash::CHECK.code];
+pub(crate) const REFUSED_NODE_PORTS: [Code; 2] = [node_port_out_of_range::CHECK.code, port_clash::CHECK.code];
 
 /// A rule about a cluster.
 #[derive(Clone, Copy, Debug)]
@@ -94,6 +94,18 @@ pub struct Check {
     pub rule: Rule,
 }
 
+impl Check {
+    /// Returns a rule that holds for values and for manifests of any chart.
+    const fn of_model(number: u16, name: &'static str, run: fn(&Model, &mut Diagnostics)) -> Self {
+        Self { code: Code { number, name }, rule: Rule::Model(run) }
+    }
+
+    /// Returns a rule for values alone, with the reason why manifests cannot be checked for it.
+    const fn of_values(number: u16, name: &'static str, run: fn(&Cluster, &mut Diagnostics), why: &'static str) -> Self {
+        Self { code: Code { number, name }, rule: Rule::Values(run, why) }
+    }
+}
+
 /// What a rule looks at.
 #[derive(Clone, Copy, Debug)]
 pub enum Rule {
@@ -101,7 +113,7 @@ pub enum Rule {
     Model(fn(&Model, &mut Diagnostics)),
     /// What only values tell; why manifests do not, as a clause.
     Values(fn(&Cluster, &mut Diagnostics), &'static str),
-    /// What runs, and more of it that only values tell apart.
+    /// A rule of the first kind, and a second part of it that needs the values.
     Both(fn(&Model, &mut Diagnostics), fn(&Cluster, &mut Diagnostics)),
 }
 
@@ -182,10 +194,8 @@ pub fn judge(model: &Model) -> Diagnostics {
     diagnostics
 }
 
-/// Returns names as a list for a sentence, cut after the third.
-fn list(names: &[&str]) -> String {
-    match names {
-        [a, b, c, rest @ ..] if !rest.is_empty() => format!("{a}, {b}, {c} and {} more", rest.len()),
-        _ => names.join(", "),
-    }
+/// Returns the severity of a setup that loses messages: an error, unless the user has accepted the loss.
+fn data_loss(model: &Model) -> Severity {
+    if model.accepts_data_loss { Severity::Warning } else { Severity::Error }
 }
+

@@ -1,27 +1,56 @@
 //! Every node port of a cluster, with the Service that has it.
 
-use crate::cluster::Listener;
-use crate::cluster::{BrokerGroup, Cluster, DEFAULT_NODE_PORT_RANGE, Fact, Proxies, naming};
+use crate::cluster::{BrokerGroup, Cluster, DEFAULT_NODE_PORT_RANGE, Fact, Listener, naming};
 use crate::diagnostic::{Sentence, say};
 use crate::values::ServiceType;
 
 /// The least distance of two brokers at which no port of one is the VIP port of the other.
 pub(super) const LEAST_STEP: u16 = 3;
 
-/// A node port. Wider than a port, so that a check can say that it is none.
+/// A node port. It is a `u32`, so that a check can report a number above 65535.
 pub(super) struct NodePort {
     pub(super) port: Fact<u32>,
     pub(super) owner: String,
     pub(super) rule: Sentence,
 }
 
-pub(super) fn node_ports(cluster: &Cluster) -> impl Iterator<Item = NodePort> + '_ {
-    name_servers(cluster).chain(brokers(cluster)).chain(proxies(cluster)).chain(console(cluster))
+pub(super) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
+    let (release, brokers) = (&cluster.release.name, &cluster.brokers);
+    let mut all = Vec::new();
+    if let Some(first) = &cluster.name_servers.first_node_port {
+        all.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
+            port: first.with(u32::from(**first) + ordinal),
+            owner: naming::pod(&naming::name_servers(release), ordinal),
+            rule: say!("name server i has {} + i", **first),
+        }));
+    }
+    let (first, stride, step) = (&brokers.first_port, *brokers.group_port_stride, *brokers.port_step);
+    let rule = say!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
+    for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
+        for member in &group.members {
+            for port in [member.port].into_iter().chain(group.topic_port(member)) {
+                all.push(NodePort { port: first.with(port), owner: member.pod.clone(), rule: rule.clone() });
+            }
+        }
+    }
+    let single = |port: &Fact<u16>, owner, rule: &str| NodePort { port: port.with(port.value.into()), owner, rule: rule.into() };
+    if let Some(proxies) = &cluster.proxies
+        && let Some(grpc) = &proxies.node_port
+    {
+        let rule = "the proxies share two node ports, one for each protocol";
+        all.extend([grpc, &proxies.remoting_port].map(|port| single(port, naming::proxies(release), rule)));
+    }
+    if let Some(console) = cluster.console.as_ref().filter(|console| *console.service == ServiceType::NodePort) {
+        let rule = "the console has a node port of its own";
+        all.extend(console.node_port.as_ref().map(|port| single(port, naming::console(release), rule)));
+    }
+    all
 }
 
 /// Returns the node ports of a sound cluster, each with the field that sets it.
 pub fn taken(cluster: &Cluster) -> Vec<(u16, String)> {
-    node_ports(cluster).filter_map(|port| Some((u16::try_from(port.port.value).ok()?, port.port.field))).collect()
+    let ports = node_ports(cluster).into_iter().map(|one| one.port);
+    ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
 }
 
 /// Returns true when node ports lie in the given range, but not in the one that kube-apiserver has by default.
@@ -29,7 +58,7 @@ pub fn needs_other_range(cluster: &Cluster) -> bool {
     let range = &cluster.external.node_port_range;
 
     let is_beyond = |port: u16| range.contains(port) && !DEFAULT_NODE_PORT_RANGE.contains(port);
-    node_ports(cluster).any(|port| u16::try_from(port.port.value).is_ok_and(is_beyond))
+    node_ports(cluster).iter().any(|port| u16::try_from(port.port.value).is_ok_and(is_beyond))
 }
 
 /// Returns every port that a process in the Pod of a broker takes beside the broker itself, with what it is.
@@ -41,53 +70,3 @@ pub(super) fn other_ports_of_pod(cluster: &Cluster, group: &BrokerGroup) -> impl
     copies.into_iter().chain(metrics)
 }
 
-fn name_servers(cluster: &Cluster) -> impl Iterator<Item = NodePort> + '_ {
-    let stateful_set = naming::name_servers(&cluster.release.name);
-    let first = cluster.name_servers.first_node_port.as_ref();
-    first.into_iter().flat_map(move |first| {
-        let stateful_set = stateful_set.clone();
-        (0..*cluster.name_servers.replicas).map(move |ordinal| NodePort {
-            port: first.with(u32::from(**first) + ordinal),
-            owner: naming::pod(&stateful_set, ordinal),
-            rule: say!("name server i has {} + i", **first),
-        })
-    })
-}
-
-fn brokers(cluster: &Cluster) -> impl Iterator<Item = NodePort> + '_ {
-    let brokers = &cluster.brokers;
-    let rule = say!(
-        "member m of group g has {} + {} * g + {} * m, and the port two below it",
-        *brokers.first_port,
-        *brokers.group_port_stride,
-        *brokers.port_step
-    );
-    let groups = cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports());
-    let members = groups.flat_map(|group| group.members.iter().map(move |member| (group, member)));
-    members.flat_map(move |(group, member)| {
-        let rule = rule.clone();
-        [member.port].into_iter().chain(group.topic_port(member)).map(move |port| NodePort {
-            port: brokers.first_port.with(port),
-            owner: member.pod.clone(),
-            rule: rule.clone(),
-        })
-    })
-}
-
-fn proxies(cluster: &Cluster) -> impl Iterator<Item = NodePort> + '_ {
-    let ports = |proxies: &Proxies| Some([proxies.node_port.clone()?, proxies.remoting_port.clone()]);
-    cluster.proxies.iter().filter_map(ports).flatten().map(|port| NodePort {
-        port: port.with(u32::from(port.value)),
-        owner: naming::proxies(&cluster.release.name),
-        rule: "the proxies share two node ports, one for each protocol".into(),
-    })
-}
-
-fn console(cluster: &Cluster) -> impl Iterator<Item = NodePort> + '_ {
-    let console = cluster.console.iter().filter(|console| *console.service == ServiceType::NodePort);
-    console.filter_map(|console| console.node_port.as_ref()).map(|port| NodePort {
-        port: port.with(u32::from(port.value)),
-        owner: naming::console(&cluster.release.name),
-        rule: "the console has a node port of its own".into(),
-    })
-}

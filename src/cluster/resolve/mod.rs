@@ -24,7 +24,8 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
 use crate::patches;
 use crate::settings::Quantity;
 use crate::source::Location;
-use crate::values::{self, Advertise, Exposure, Loaded, Values};
+use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
+use crate::yaml::Node;
 
 pub use accounts::{command as secret_command, password as password_command};
 pub use release::RequestedRelease;
@@ -36,16 +37,16 @@ struct Input<'a> {
     values: &'a Values,
 }
 
-impl Input<'_> {
+impl<'a> Input<'a> {
     fn fact<T>(&self, field: &str, value: T) -> Fact<T> {
-        let location = if self.is_set(field) { self.loaded.location(field) } else { None };
+        let location = if self.loaded.is_set(field) { self.loaded.location(field) } else { None };
         Fact { value, field: field.to_owned(), location, section: self.section(field) }
     }
 
     /// A fact whose value takes several lines: messages point at its key.
     fn block<T>(&self, field: &str, value: T) -> Fact<T> {
         let section = self.section(field);
-        Fact { value, field: field.to_owned(), location: if self.is_set(field) { section } else { None }, section }
+        Fact { value, field: field.to_owned(), location: if self.loaded.is_set(field) { section } else { None }, section }
     }
 
     /// Returns an error about the value of a field.
@@ -65,8 +66,16 @@ impl Input<'_> {
         self.loaded.key_location(field).filter(|location| Some(*location) != self.loaded.tree.location)
     }
 
-    fn is_set(&self, field: &str) -> bool {
-        self.loaded.is_set(field)
+    fn node(&self, field: &str) -> Option<&'a Node> {
+        field.split('.').try_fold(&self.loaded.tree, |node, key| node.get(key))
+    }
+
+}
+
+impl Cluster {
+    /// Returns true when brokers need a container beside them: under controllers, or where replicas miss the offsets of consumers.
+    pub(crate) fn needs_coordinator(&self) -> bool {
+        *self.mode == Mode::Controller || (*self.mode == Mode::Replicated && self.version.replicas_miss_positions())
     }
 }
 

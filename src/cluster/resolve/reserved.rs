@@ -146,7 +146,7 @@ fn mounts<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a str> {
 fn check_names(input: &Input<'_>, field: &str, lists: &[&str], key: &str, ours: &[&str], found: &mut Diagnostics) {
     let mut seen = BTreeSet::new();
     seen.extend(ours.iter().copied());
-    let component = field.split('.').try_fold(&input.loaded.tree, |node, name| node.get(name));
+    let component = input.node(field);
     for list in lists {
         let items = component.and_then(|node| node.get(list)?.as_sequence()).unwrap_or_default();
         for (index, item) in items.iter().enumerate() {

@@ -85,7 +85,7 @@ fn each_of_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &
 }
 
 /// Returns true when the probes of a broker run a script.
-pub(super) fn asks_script(group: &BrokerGroup) -> bool {
+fn asks_script(group: &BrokerGroup) -> bool {
     matches!(group.replication, Replication::Controller | Replication::Replicated)
 }
 
@@ -126,7 +126,7 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         OnConfigChange::Restart => checksum,
         OnConfigChange::Manual => Pairs::new(),
     };
-    if coordinator::is_there(cluster, group) {
+    if coordinator::is_there(cluster) {
         // `kubectl logs` and `exec` mean the broker.
         annotations.insert("kubectl.kubernetes.io/default-container".to_owned(), "broker".to_owned());
     }
@@ -158,7 +158,7 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
         ports: container_ports(group).into_iter().chain(OwnMetrics::of_group(cluster, group).port()).collect(),
         probes: Some((
             questions(cluster, group),
-            if coordinator::is_there(cluster, group) { &COORDINATED_TIMINGS } else { &TIMINGS },
+            if coordinator::is_there(cluster) { &COORDINATED_TIMINGS } else { &TIMINGS },
         )),
         before_stop: if matches!(group.replication, Replication::Controller) { HAND_OVER } else { &[] },
         ..server
@@ -192,6 +192,6 @@ fn questions(cluster: &Cluster, group: &BrokerGroup) -> Questions {
         return Questions::port(port.unwrap_or(group.copy_port));
     }
     let answers = port.map_or(Question::Command(ALIVE), Question::Port);
-    let alive = if coordinator::is_there(cluster, group) { Question::Command(coordinator::LIVES) } else { answers };
+    let alive = if coordinator::is_there(cluster) { Question::Command(coordinator::LIVES) } else { answers };
     Questions { started: answers, alive, ready: Question::Command(IN_SYNC) }
 }

@@ -1,10 +1,9 @@
 //! The container beside a broker that keeps its group working. What it does is in templates/coordinator.sh.
 
-use super::brokers::asks_script;
 use super::java::CONFIG_DIR;
 use super::pod::{Env, Helper, folder, helper, writable};
 use super::{credentials, store, tls};
-use crate::cluster::{BrokerGroup, Cluster, Replication, Role};
+use crate::cluster::{BrokerGroup, Cluster, Role};
 use crate::render::subtree::mapping;
 use crate::yaml;
 
@@ -14,13 +13,8 @@ const POSITIONS: &str = include_str!("../../../templates/positions.sh");
 /// The liveness probe of its broker: it prints why the broker must start anew, so that `kubectl describe` shows it.
 pub(super) const LIVES: &[&str] = &["sh", "-c", "! cat /tmp/must-restart 2> /dev/null"];
 
-/// Returns true when brokers have a coordinator: under controllers, or where replicas miss the offsets of consumers.
-pub(super) fn is_there(cluster: &Cluster, group: &BrokerGroup) -> bool {
-    let is_needed = match group.replication {
-        Replication::Controller => true,
-        _ => asks_script(group) && cluster.version.replicas_miss_positions(),
-    };
-    is_needed && cluster.brokers.coordinator.enabled
+pub(super) fn is_there(cluster: &Cluster) -> bool {
+    cluster.needs_coordinator() && cluster.brokers.coordinator.enabled
 }
 
 /// Returns its scripts. Brokers that an older `rmq` has rendered call them too, until they are replaced.
@@ -30,7 +24,7 @@ pub(super) fn scripts(cluster: &Cluster) -> impl Iterator<Item = (&'static str, 
 }
 
 pub(super) fn container(cluster: &Cluster, group: &BrokerGroup, has_own_config: bool) -> Option<yaml::Value> {
-    if !is_there(cluster, group) {
+    if !is_there(cluster) {
         return None;
     }
     let chosen = cluster.brokers.coordinator;
@@ -54,15 +48,13 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup, has_own_config: 
         .chain(has_own_config.then_some(own_config))
         .chain([store::mount(cluster.brokers.persistence.r#type, &group.store_path), writable("tmp", "/tmp")])
         .chain(credentials::mount(cluster, Role::Broker));
-    let env = Env::default()
-        .set("TZ", &cluster.timezone)
-        .field("POD_NAME", "metadata.name")
-        .field("POD_NAMESPACE", "metadata.namespace");
+    let env = Env::default().set("TZ", &cluster.timezone).field("POD_NAME", "metadata.name");
+    let env = env.field("POD_NAMESPACE", "metadata.namespace").field("POD_IP", "status.podIP");
     let parts = Helper {
         name: "coordinator",
         command: ["bash", "/etc/rocketmq/coordinator.sh"],
         args: vec!["watch".to_owned(), without.join(" ")],
-        env: tls::for_scripts(cluster, env.field("POD_IP", "status.podIP")),
+        env: tls::for_scripts(cluster, env),
         cpu: "20m",
         memory: ["32Mi", "128Mi"],
         mounts: mounts.collect(),

@@ -4,15 +4,12 @@
 //! - RocketMQ 4.9.7, `broker/.../out/BrokerOuterAPI.java`: no account is sent.
 //! - RocketMQ 5.5.0, `broker/.../out/BrokerOuterAPI.java`, `newAclRPCHook`: the inner account signs.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::rocketmq::Version;
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 408, name: "accounts-unfit" },
-    rule: Rule::Values(run, "a file of accounts does not say who made it"),
-};
+pub(super) const CHECK: Check = Check::of_values(408, "accounts-unfit", run, "a file of accounts does not say who made it");
 
 /// The first version whose brokers sign what they ask of each other.
 const OLDEST: Version = Version::new(5, 3, 0);

@@ -3,14 +3,14 @@
 //! Sources:
 //! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Advertised;
 use crate::cluster::model::{Brokers, Model, Road};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::values::Exposure;
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 502, name: "advertise-mismatch" }, rule: Rule::Model(run) };
+    Check::of_model(502, "advertise-mismatch", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     model.brokers.iter().for_each(|brokers| check(model.road, brokers, diagnostics));

@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Group, Model};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, say};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 311, name: "broker-name-clash" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(311, "broker-name-clash", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     model.groups.iter().filter_map(repeated).for_each(|found| diagnostics.push(found));

@@ -6,14 +6,14 @@
 //! - apache/rocketmq#1609, a port with a trailing blank.
 //! - apache/rocketmq#10708, a `fileReservedTime` that stayed at 72.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Fact;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, Severity, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, Severity, say};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{Key, ValueProblem, check_value};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 303, name: "broker-value-type" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(303, "broker-value-type", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     let known =
@@ -27,7 +27,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns what is wrong with the value of a key, if RocketMQ does not read it as it is written; of an unknown version,
 /// only what none of them reads.
-pub fn misread(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
+pub(crate) fn misread(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
     let is_trimmed = key.is_text() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
     let severity = if matches!(problem, ValueProblem::BoolCase(_)) { Severity::Warning } else { Severity::Error };
@@ -36,7 +36,7 @@ pub fn misread(key: &Key, value: &Fact<String>, version: Option<Version>) -> Opt
 }
 
 /// Returns what a value should have been, as a clause.
-pub fn expected(problem: ValueProblem) -> Sentence {
+pub(crate) fn expected(problem: ValueProblem) -> Sentence {
     match problem {
         ValueProblem::OuterBlanks => "expected no blank at either end".into(),
         ValueProblem::ControlCharacter(found) => {

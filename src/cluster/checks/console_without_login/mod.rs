@@ -4,12 +4,12 @@
 //! - apache/rocketmq-dashboard 2.1.0: login by `loginRequired`, with `users.properties` in its data path or with
 //!   `authMode: acl`.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Diagnostics};
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 701, name: "console-without-login" }, rule: Rule::Model(run) };
+    Check::of_model(701, "console-without-login", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for console in model.consoles.iter().filter(|console| *console.is_outside && !console.is_guarded) {

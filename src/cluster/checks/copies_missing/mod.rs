@@ -4,15 +4,12 @@
 //! - RocketMQ 5.5.0, `store/.../CommitLog.java`, `asyncPutMessage`: fewer members than `minInSyncReplicas` refuse the
 //!   message.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::values::{Acknowledge, Mode};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 404, name: "copies-missing" },
-    rule: Rule::Values(run, "manifests do not tell what was meant: members can stand in a file that nobody gave"),
-};
+pub(super) const CHECK: Check = Check::of_values(404, "copies-missing", run, "manifests do not tell what was meant: members can stand in a file that nobody gave");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (replicas, mode) = (&cluster.brokers.replicas, *cluster.mode);

@@ -6,15 +6,13 @@
 //! - RocketMQ 5.3.3, `BrokerMetricsManager`, lines 337-346: without a host, metrics are bound to `brokerIP1`.
 //! - apache/rocketmq#9854, old files that are never deleted.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::guard::only_if;
 use crate::values::Mode::{self, Controller, Dledger, Replicated};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 304, name: "derived-broker-key" },
-    rule: Rule::Values(run, "nothing is derived in manifests: whoever wrote them says what each key is"),
-};
+pub(super) const CHECK: Check = Check::of_values(304, "derived-broker-key", run, "nothing is derived in manifests: whoever wrote them says what each key is");
 
 /// Keys that `rmq` writes in every mode, with what to do instead.
 const DERIVED: &[(&str, &str)] = &[
@@ -63,20 +61,17 @@ fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 fn judge(key: &str, mode: Mode) -> Option<(Sentence, &'static str)> {
-    let derived =
-        |help: &&'static str| (say!("`{}` is not yours to set: `rmq` derives it from other values", key), *help);
+    let derived = || say!("`{}` is not yours to set: `rmq` derives it from other values", key);
     if let Some((_, help)) = DERIVED.iter().find(|(known, _)| *known == key) {
-        return Some(derived(help));
+        return Some((derived(), help));
     }
     let (_, modes, help) = OF_MODES.iter().find(|(known, ..)| *known == key)?;
-    match modes.first() {
-        _ if modes.contains(&mode) => Some(derived(help)),
-        // Another rule says that Raft does without it, and a broker alone may copy to others of somebody else.
-        _ if key == "haListenPort" => None,
-        Some(owner) => {
-            let message = say!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, owner.word(), mode.word());
-            Some((message, "take it out, or choose the other mode before there is any data"))
-        }
-        None => None,
+    if modes.contains(&mode) {
+        return Some((derived(), help));
     }
+    // `ineffective-broker-key` reports this key under Raft, and a standalone broker may need it for replicas elsewhere.
+    only_if(key != "haListenPort")?;
+    let message = say!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, modes.first()?.word(), mode.word());
+    Some((message, "take it out, or choose the other mode before there is any data"))
 }
+

@@ -4,16 +4,15 @@
 //! - RocketMQ 5.2.0 and 5.3.3, `store/.../dledger/DLedgerCommitLog.java`, `dledgerRecoverAbnormally`.
 //! - apache/rocketmq#7599, the change that brought it in.
 
-use super::{Check, Rule};
+use super::{Check, data_loss};
 use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Code, Diagnostics, Severity, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::values::Mode;
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 301, name: "dledger-message-loss" }, rule: Rule::Model(run) };
+    Check::of_model(301, "dledger-message-loss", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
-    let severity = if model.accepts_data_loss { Severity::Warning } else { Severity::Error };
     let subject = if model.road == Road::Values { "`mode: dledger`" } else { "a DLedger group" };
     for brokers in model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger)) {
         let Some(version) = brokers.version.as_ref().ok().filter(|version| version.dledger_loses_messages()) else {
@@ -22,7 +21,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
         let message = say!("{} loses acknowledged messages on RocketMQ {}", subject, version.value);
         diagnostics.push(
             version
-            .finding(severity, CHECK.code, message)
+            .finding(data_loss(model), CHECK.code, message)
             .note("after a broker was killed, restarted and elected again, its consume queue is cut short, and no consumer can read the messages behind the cut (measured: 933 of 12,374 on 5.5.0, none on 4.9.7)")
             .help(model.road.words(
                 "take `mode: dledger` out for a new cluster; one that exists stays on `version: 4.9.7`",

@@ -3,14 +3,11 @@
 //! Sources:
 //! - Kubernetes documentation, "Well-Known Labels, Annotations and Taints".
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 312, name: "duplicate-node" },
-    rule: Rule::Values(run, "manifests do not list the nodes"),
-};
+pub(super) const CHECK: Check = Check::of_values(312, "duplicate-node", run, "manifests do not list the nodes");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for (index, node) in cluster.nodes.iter().enumerate() {

@@ -5,11 +5,11 @@
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
 use super::memory::{least, limit, mebibytes, need};
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Container, Model};
-use crate::diagnostic::{Code, Diagnostics, Severity, say};
+use crate::diagnostic::{Diagnostics, Severity, say};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 306, name: "heap-above-limit" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(306, "heap-above-limit", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for Container { name, memory, .. } in &model.containers {

@@ -7,14 +7,11 @@
 
 use std::net::Ipv4Addr;
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::{Advertised, Cluster};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 507, name: "host-alias-without-ip" },
-    rule: Rule::Values(run, "the API server refuses the Pod itself"),
-};
+pub(super) const CHECK: Check = Check::of_values(507, "host-alias-without-ip", run, "the API server refuses the Pod itself");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let external = &cluster.external;

@@ -4,12 +4,12 @@
 //! - apache/rocketmq#6622, a broker that may not write to its store.
 //! - Kubernetes documentation, "Volumes" (`hostPath`) and "Pod Security Standards".
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Diagnostics};
 use crate::values::PersistenceType;
 
-pub(super) const CHECK: Check = Check { code: Code { number: 602, name: "host-path" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(602, "host-path", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     let stores = model.brokers.iter().filter_map(|brokers| brokers.store.as_ref().ok());
@@ -24,7 +24,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                 )),
         );
     }
-    // Values have one field for both, which is said above.
+    // In values, one field sets the store of brokers and of controllers, and it was reported above.
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
     for store in stores.filter(|store| model.road == Road::Manifests && ***store == PersistenceType::HostPath) {
         let message = "on another node, a controller has forgotten which brokers have every message: a host path does not follow its Pod";

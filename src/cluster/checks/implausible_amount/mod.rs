@@ -3,14 +3,14 @@
 //! Sources:
 //! - Kubernetes documentation, "Resource Management for Pods and Containers", resource units.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::Model;
 use crate::cluster::{Fact, Role};
-use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::settings::Quantity;
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 313, name: "implausible-amount" }, rule: Rule::Model(run) };
+    Check::of_model(313, "implausible-amount", run);
 
 /// No container gets so many processors.
 const MOST_PROCESSORS: u64 = 256;

@@ -5,13 +5,13 @@
 //! - RocketMQ 4.9.3, `store/.../dledger/DLedgerCommitLog.java`: `flushDiskType` does not occur.
 //! - openmessaging/dledger 0.2.3, `DLedgerConfig.java`, line 73: flush interval 10 ms.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::values::Mode;
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 305, name: "ineffective-broker-key" }, rule: Rule::Model(run) };
+    Check::of_model(305, "ineffective-broker-key", run);
 
 const KEYS: &[(&str, &str)] = &[
     ("flushDiskType", "a message is acknowledged when a majority has it, and each member flushes every 10 ms"),

@@ -6,17 +6,14 @@
 
 use std::collections::BTreeSet;
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{Cluster, Role};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, say};
 use crate::guard::only_if;
 use crate::values::Exposure;
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 202, name: "join-unfit" },
-    rule: Rule::Values(run, "manifests do not say which name servers are of another cluster"),
-};
+pub(super) const CHECK: Check = Check::of_values(202, "join-unfit", run, "manifests do not say which name servers are of another cluster");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (mut seen, joined) = (BTreeSet::new(), &cluster.name_servers.joined);

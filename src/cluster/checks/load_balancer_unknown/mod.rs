@@ -3,14 +3,14 @@
 //! Sources:
 //! - RocketMQ 5.5.0, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Advertised;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Diagnostics};
 use crate::values::Exposure;
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 508, name: "load-balancer-unknown" }, rule: Rule::Model(run) };
+    Check::of_model(508, "load-balancer-unknown", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     let balanced = model.brokers.iter().filter(|brokers| brokers.exposure == Exposure::LoadBalancer);

@@ -4,12 +4,12 @@
 //! - Kubernetes documentation, "Volumes" (`emptyDir`, `sizeLimit`).
 
 use super::memory::mebibytes;
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 603, name: "log-volume-too-small" }, rule: Rule::Model(run) };
+    Check::of_model(603, "log-volume-too-small", run);
 
 const SMALLEST: u64 = 64 << 20;
 

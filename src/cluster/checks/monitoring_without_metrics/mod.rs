@@ -3,14 +3,11 @@
 //! Sources:
 //! - Prometheus Operator, `pkg/prometheus/promcfg.go`: the labels of a scraped Pod.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 409, name: "monitoring-without-metrics" },
-    rule: Rule::Values(run, "what watches a cluster can stand in other manifests"),
-};
+pub(super) const CHECK: Check = Check::of_values(409, "monitoring-without-metrics", run, "what watches a cluster can stand in other manifests");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let monitoring = &cluster.monitoring;

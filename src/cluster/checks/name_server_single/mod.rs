@@ -4,12 +4,12 @@
 //! - RocketMQ 4.9.3, `broker/.../broker/out/BrokerOuterAPI.java`, lines 126-144: a broker registers at every listed
 //!   name server.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Diagnostics};
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 201, name: "name-server-single" }, rule: Rule::Model(run) };
+    Check::of_model(201, "name-server-single", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for replicas in model.name_servers.iter().filter(|replicas| ***replicas == 1) {

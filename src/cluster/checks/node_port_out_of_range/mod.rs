@@ -4,20 +4,17 @@
 //! - Kubernetes documentation, "Service" (type NodePort); KEP-3668 for the static band.
 
 use super::ports::node_ports;
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 503, name: "node-port-out-of-range" },
-    rule: Rule::Values(run, "the API server refuses the Service itself, and only it knows its range"),
-};
+pub(super) const CHECK: Check = Check::of_values(503, "node-port-out-of-range", run, "the API server refuses the Service itself, and only it knows its range");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;
     let outside = |port: u32| u16::try_from(port).map_or(true, |port| !range.contains(port));
     let mut reported: Vec<String> = Vec::new();
-    for port in node_ports(cluster).filter(|port| outside(port.port.value)) {
+    for port in node_ports(cluster).into_iter().filter(|port| outside(port.port.value)) {
         if reported.contains(&port.port.field) {
             continue;
         }

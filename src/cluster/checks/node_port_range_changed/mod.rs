@@ -4,15 +4,12 @@
 //! - Kubernetes documentation, "kube-apiserver" (flag `--service-node-port-range`).
 
 use super::ports::needs_other_range;
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::{Cluster, DEFAULT_NODE_PORT_RANGE};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::settings::PortRange;
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 506, name: "node-port-range-changed" },
-    rule: Rule::Values(run, "the range of the API server stands in no manifest"),
-};
+pub(super) const CHECK: Check = Check::of_values(506, "node-port-range-changed", run, "the range of the API server stands in no manifest");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;

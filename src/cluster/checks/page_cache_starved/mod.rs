@@ -4,13 +4,13 @@
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
 use super::memory::{limit, mebibytes, need};
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Role;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 307, name: "page-cache-starved" }, rule: Rule::Model(run) };
+    Check::of_model(307, "page-cache-starved", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for container in model.containers.iter().filter(|container| container.role == Role::Broker) {

@@ -29,7 +29,7 @@ fn run_unchecked(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// Returns what to say of a line with a password.
 ///
 /// **Invariant:** the value is in no part of the finding.
-pub fn finding(road: Road, entry: &ConfigEntry) -> Option<Diagnostic> {
+pub(crate) fn finding(road: Road, entry: &ConfigEntry) -> Option<Diagnostic> {
     let key = entry.key.escape_debug();
     let help = match road {
         Road::Manifests => "keep the whole file in a Secret, and mount that instead of the ConfigMap",

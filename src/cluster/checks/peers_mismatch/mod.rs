@@ -4,11 +4,11 @@
 //! - RocketMQ 4.9.3, `store/.../dledger/DLedgerCommitLog.java`, line 97: how the id is read.
 //! - apache/rocketmq#3840, a member that the others do not know.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Group, Member, Model, Road};
-use crate::diagnostic::{Code, Diagnostics, Sentence, Severity, say};
+use crate::diagnostic::{Diagnostics, Sentence, Severity, say};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 402, name: "peers-mismatch" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(402, "peers-mismatch", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for Group { label, members, peers, repeated, .. } in &model.groups {
@@ -29,7 +29,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Somebody can show the manifests of one member alone.
+/// Returns true when the list names all members and more: the manifests of the others may be in another file.
 fn has_more(peers: &str, members: &[Member]) -> bool {
     let ids: Vec<&str> = peers.split(';').filter_map(|peer| Some(peer.trim().split_once('-')?.0)).collect();
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))

@@ -7,15 +7,12 @@
 use std::collections::BTreeMap;
 
 use super::ports::{LEAST_STEP, NodePort, node_ports, other_ports_of_pod};
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::{Cluster, Fact, Metrics};
-use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::rocketmq::ports;
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 504, name: "port-clash" },
-    rule: Rule::Values(run, "the API server refuses the second Service itself"),
-};
+pub(super) const CHECK: Check = Check::of_values(504, "port-clash", run, "the API server refuses the second Service itself");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     services(cluster, diagnostics);
@@ -109,7 +106,7 @@ fn rules(first: &NodePort, second: &NodePort) -> Sentence {
     say!("{}; {}", first.rule, second.rule)
 }
 
-/// Brokers meet each other by a distance, and others by a first port: returns what to change, and how.
+/// Returns the field to change, and how: a distance if two brokers clash, else one of the two first ports.
 fn remedy(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Sentence) {
     let brokers = &cluster.brokers;
     if first.port.field != second.port.field {

@@ -5,13 +5,13 @@
 //! - RocketMQ 5.5.0, `broker/.../PopMessageProcessor.java`: "pop message is forbidden because timerWheelEnable is
 //!   false".
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Brokers, Model, Road};
 use crate::cluster::{ConfigEntry, Role};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::rocketmq::Version;
 
-pub(super) const CHECK: Check = Check { code: Code { number: 407, name: "proxy-unfit" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(407, "proxy-unfit", run);
 
 /// The first version whose proxies work behind another port than their own, and can be told to let go of clients at once.
 const OLDEST: Version = Version::new(5, 2, 0);

@@ -4,19 +4,19 @@
 //! - openmessaging/dledger, `MemberState.java`, lines 209-211: the majority of the members.
 //! - apache/rocketmq#3840, members that do not know a new one.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Fact;
 use crate::cluster::model::{Brokers, Model, Road};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, say};
 use crate::values::Mode;
 
-pub(super) const CHECK: Check = Check { code: Code { number: 401, name: "raft-group-size" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(401, "raft-group-size", run);
 
 /// The members of a group are named in the config of each.
 const THREE: &str = "give the group three members, each with all three in `dLegerPeers`";
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
-    // Each can have a workload of its own.
+    // Each controller can have a workload of its own, with one replica.
     let is_one_of_several = |count: &&Fact<u32>| ***count == 1 && model.controllers.len() > 1;
     let counts =
         model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));

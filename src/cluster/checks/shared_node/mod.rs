@@ -4,17 +4,17 @@
 //! - openmessaging/dledger, `MemberState.java`, lines 209-211: the majority of the members.
 //! - Kubernetes documentation, "Assigning Pods to Nodes".
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Diagnostics};
 use crate::values::{AntiAffinity, Mode};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 309, name: "shared-node" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(309, "shared-node", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let (Ok(anti_affinity), Ok(replicas)) = (&brokers.anti_affinity, &brokers.replicas) else { continue };
-        // Of a group in several workloads, that of its master tells.
+        // A group that is spread over several workloads is reported once, at the workload of its master.
         let is_told = model.road == Road::Manifests && brokers.teams.as_ref().is_ok_and(Vec::is_empty);
         if **anti_affinity == AntiAffinity::Required || **replicas < 2 || is_told {
             continue;

@@ -3,15 +3,12 @@
 //! Sources:
 //! - apache/rocketmq 5.5.0, `RouteInfoManager.java`, `registerBroker`: one address for each broker name and id.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::values::Mode;
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 403, name: "standalone-copies" },
-    rule: Rule::Values(run, "manifests do not tell what was meant: each Pod is a broker of its own"),
-};
+pub(super) const CHECK: Check = Check::of_values(403, "standalone-copies", run, "manifests do not tell what was meant: each Pod is a broker of its own");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let replicas = &cluster.brokers.replicas;

@@ -3,15 +3,14 @@
 //! Sources:
 //! - Kubernetes documentation, "Volumes" (`emptyDir`).
 
-use super::{Check, Rule};
+use super::{Check, data_loss};
 use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Code, Diagnostics, Sentence, Severity, say};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::values::{Mode, PersistenceType};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 601, name: "storage-ephemeral" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(601, "storage-ephemeral", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
-    let severity = if model.accepts_data_loss { Severity::Warning } else { Severity::Error };
     for brokers in &model.brokers {
         let Some(store) = brokers.store.as_ref().ok().filter(|store| ***store == PersistenceType::EmptyDir) else {
             continue;
@@ -39,12 +38,12 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             } else {
                 help
             };
-            diagnostics.push(volume.finding(severity, CHECK.code, message).note(why).help(help));
+            diagnostics.push(volume.finding(data_loss(model), CHECK.code, message).note(why).help(help));
             continue;
         }
         diagnostics.push(
             store
-            .finding(severity, CHECK.code, message)
+            .finding(data_loss(model), CHECK.code, message)
             .note(why)
             .help(model.road.words(
                 "set `broker.persistence.type` to `claim` or `local`; for a cluster that may lose messages, set `acceptKnownDataLoss: true`",
@@ -56,19 +55,19 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             )),
         );
     }
-    // Values have one field for both, which is said above.
+    // In values, one field sets the store of brokers and of controllers, and it was reported above.
     if model.road == Road::Manifests {
-        controllers(model, severity, diagnostics);
+        controllers(model, diagnostics);
     }
 }
 
-fn controllers(model: &Model, severity: Severity, diagnostics: &mut Diagnostics) {
+fn controllers(model: &Model, diagnostics: &mut Diagnostics) {
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
     for store in stores.filter(|store| store.value == PersistenceType::EmptyDir) {
         let what = "an emptyDir is deleted with its Pod: controllers forget which brokers have every message";
         diagnostics.push(
             store
-                .finding(severity, CHECK.code, what)
+                .finding(data_loss(model), CHECK.code, what)
                 .note("when most of them have forgotten it, no broker is let back in, and nothing can be sent")
                 .help("keep the store in a claim; a StatefulSet makes one for each Pod out of `volumeClaimTemplates`"),
         );

@@ -5,12 +5,12 @@
 //! - Kubernetes documentation, "Persistent Volumes", expanding claims.
 
 use super::memory;
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::ConfigEntry;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check { code: Code { number: 604, name: "store-too-small" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(604, "store-too-small", run);
 
 /// Messages are deleted file by file, and never the file that is written. Beside it there must be room for one that is still
 /// read, for queues and for the index.

@@ -5,16 +5,13 @@
 //! - RocketMQ 4.9.7, `remoting/.../NettyClientConfig.java`: `useTLS` is false unless a program sets it, and DLedger
 //!   does not.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::Cluster;
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::rocketmq::Version;
 use crate::values::Mode;
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 412, name: "tls-unfit" },
-    rule: Rule::Values(run, "options of Java do not say who renews a certificate"),
-};
+pub(super) const CHECK: Check = Check::of_values(412, "tls-unfit", run, "options of Java do not say who renews a certificate");
 
 /// The first version whose proxies take a renewed certificate.
 const OLDEST: Version = Version::new(5, 4, 0);

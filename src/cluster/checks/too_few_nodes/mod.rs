@@ -3,16 +3,13 @@
 //! Sources:
 //! - Kubernetes documentation, "Assigning Pods to Nodes" and "Volumes" (local).
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::{Advertised, Cluster};
-use crate::diagnostic::{Code, Diagnostics, say};
+use crate::diagnostic::{Diagnostics, say};
 use crate::source::Location;
 use crate::values::{AntiAffinity, PersistenceType};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 310, name: "too-few-nodes" },
-    rule: Rule::Values(run, "manifests do not list the nodes"),
-};
+pub(super) const CHECK: Check = Check::of_values(310, "too-few-nodes", run, "manifests do not list the nodes");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_local = cluster.brokers.persistence.r#type == PersistenceType::Local;
@@ -61,7 +58,10 @@ fn reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)> {
 fn pending(cluster: &Cluster, nodes: usize, diagnostics: &mut Diagnostics) {
     let pods: Vec<&str> =
         cluster.groups.iter().flat_map(|group| group.members.iter().skip(nodes)).map(|m| m.pod.as_str()).collect();
-    let shown = super::list(&pods);
+    let shown = match pods.as_slice() {
+        [a, b, c, rest @ ..] if !rest.is_empty() => format!("{a}, {b}, {c} and {} more", rest.len()),
+        _ => pods.join(", "),
+    };
     diagnostics.push(
         cluster
             .nodes

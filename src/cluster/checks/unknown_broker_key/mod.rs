@@ -3,17 +3,17 @@
 //! Sources:
 //! - RocketMQ 4.9.3, `common/.../MixAll.java`, lines 317-355: a key counts only when a setter of that name exists.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::model::{Model, Road};
 use crate::cluster::{ConfigEntry, KnownKeys};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, Severity, nearest, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, Severity, nearest, say};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{Absence, ConfigFile};
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 302, name: "unknown-broker-key" }, rule: Rule::Model(run) };
+    Check::of_model(302, "unknown-broker-key", run);
 
-/// No reader goes on after so many findings, and each compares its key with all that there are.
+/// At most this many keys are reported: looking for a similar key compares each with all known ones.
 const FINDING_LIMIT: usize = 1000;
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
@@ -51,12 +51,12 @@ fn finding(road: Road, keys: KnownKeys, version: Version, entry: &ConfigEntry) -
 
 /// Up to 4.4 `mapped` was `maped`. Under its new name such a line would count again, and a broker whose files have another
 /// size does not start.
-pub fn is_better_ignored(key: &str) -> bool {
+pub(crate) fn is_better_ignored(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
 
 /// Returns why a version does not read a key, as a clause without its subject.
-pub fn absent(absence: Absence) -> Sentence {
+pub(crate) fn absent(absence: Absence) -> Sentence {
     match absence {
         Absence::Until(version) => say!("exists from {} on", version),
         Absence::Since(version) => say!("is gone since {}", version),

@@ -4,15 +4,12 @@
 //! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.
 //! - apache/rocketmq#2268, node port and listen port of brokers in Kubernetes.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::{Advertised, Cluster};
-use crate::diagnostic::{Code, Diagnostics};
+use crate::diagnostic::{Diagnostics};
 use crate::values::{Exposure, PersistenceType};
 
-pub(super) const CHECK: Check = Check {
-    code: Code { number: 501, name: "unpinned-address" },
-    rule: Rule::Values(run, "a volume can bind a Pod to its node, and it stands in no manifest of the Pod"),
-};
+pub(super) const CHECK: Check = Check::of_values(501, "unpinned-address", run, "a volume can bind a Pod to its node, and it stands in no manifest of the Pod");
 
 const MOVES: &str = "brokers can move to other nodes, and clients are still sent to the old addresses";
 

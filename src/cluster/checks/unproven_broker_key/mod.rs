@@ -4,14 +4,14 @@
 //! - RocketMQ 5.5.0, `store/.../CommitLog.java`, `needHandleHA`.
 //! - apache/rocketmq#8066, #9957 and #10195.
 
-use super::{Check, Rule};
+use super::Check;
 use crate::cluster::ConfigEntry;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Code, Diagnostics, Gap, Sentence, Severity};
+use crate::diagnostic::{Diagnostics, Gap, Sentence, Severity};
 use crate::values::Mode;
 
 pub(super) const CHECK: Check =
-    Check { code: Code { number: 406, name: "unproven-broker-key" }, rule: Rule::Model(run) };
+    Check::of_model(406, "unproven-broker-key", run);
 
 /// A setting with what it does to a group with copies.
 struct Risk {

@@ -6,14 +6,14 @@
 //! - RocketMQ 5.1.0, `store/.../autoswitch/AutoSwitchHAClient.java`, `HANDSHAKE_SIZE`.
 //! - itboon/rocketmq-helm#33: topics were gone after a change of master.
 
-use super::{Check, Rule};
+use super::{Check, data_loss};
 use crate::cluster::model::{Brokers, Model, Road};
 use crate::cluster::{Advertised, Fact};
-use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, say};
 use crate::rocketmq::Version;
 use crate::values::Mode;
 
-pub(super) const CHECK: Check = Check { code: Code { number: 405, name: "version-unfit" }, rule: Rule::Model(run) };
+pub(super) const CHECK: Check = Check::of_model(405, "version-unfit", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
@@ -31,10 +31,9 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
 fn never_copies(model: &Model, brokers: &Brokers, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let is_named = brokers.advertised.as_ref().is_ok_and(|advertised| **advertised == Advertised::Service);
     let is_meant = mode == Mode::Controller && model.road == Road::Values && is_named;
-    let severity = if model.accepts_data_loss { Severity::Warning } else { Severity::Error };
     (is_meant && version.is_v5() && !version.copies_under_long_names()).then(|| {
         version
-            .finding(severity, CHECK.code, say!("replicas of RocketMQ {} never copy a message here", **version))
+            .finding(data_loss(model), CHECK.code, say!("replicas of RocketMQ {} never copy a message here", **version))
             .note("before 5.1.1 they must tell the master their address in 50 bytes, and the name of a Pod is longer")
             .help("set `version: 5.5.0`")
     })
@@ -44,7 +43,7 @@ fn finding(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnos
     let (is_values, number) = (model.road == Road::Values, version.value);
     let subject = if is_values { format!("`mode: {}`", mode.word()) } else { "a group with copies".to_owned() };
     if !number.is_v5() {
-        // A replica of others on 4.9 does what 4.9 does.
+        // In manifests of others this is no fault: 4.9 has masters and replicas of its own kind.
         return is_values.then(|| {
             version
                 .error(CHECK.code, say!("{} needs RocketMQ 5, and this is {}", subject, number))
@@ -61,10 +60,9 @@ fn finding(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnos
         );
     }
     if number.replicas_lose_topics() {
-        let severity = if model.accepts_data_loss { Severity::Warning } else { Severity::Error };
         return Some(
             version
-                .finding(severity, CHECK.code, say!("{} loses topics on RocketMQ {}", subject, number))
+                .finding(data_loss(model), CHECK.code, say!("{} loses topics on RocketMQ {}", subject, number))
                 .note("replicas of 5.3.2 to 5.4.0 delete all topics and consumer groups each time they copy them, and one that becomes master just then has none")
                 .help(model.road.words(
                     "set `version: 5.5.0`; for a cluster that may lose topics, set `acceptKnownDataLoss: true`",
@@ -72,7 +70,7 @@ fn finding(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnos
                 )),
         );
     }
-    // What we have not tried is no fault of a cluster that runs.
+    // Manifests get no such warning: their cluster may run well on a version that we have not tested.
     (is_values && number < Version::new(5, 5, 0)).then(|| {
         version
             .warning(CHECK.code, say!("{} was never tried on RocketMQ {}", subject, number))
