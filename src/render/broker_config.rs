@@ -93,7 +93,7 @@ const ALWAYS: [(&str, &str); 4] = [
     ("waitTimeMillsInSendQueue", "1000"),
 ];
 
-/// What has every message on the disk after half a second.
+/// Makes a broker flush every message to disk within half a second.
 ///
 /// RocketMQ looks twice a second, but leaves up to four pages for ten seconds: all messages of a quiet topic, which are gone
 /// when the power fails. Under load there are always more, so nothing is written more often. DLedger writes by itself.
@@ -140,8 +140,8 @@ const POOLS: [(&str, &str); 3] = [
 /// After a crash, delayed messages of the last seconds can be delivered again, which is so with the defaults too.
 const IDLE: [(&str, &str); 2] = [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
 
-/// Where a queue begins and ends, and where it was at some time: a group that begins to read asks for it, once the oldest messages
-/// are deleted. The form of RocketMQ 4 has no word for this right, so every account has it.
+/// The codes of the requests for a queue's offset at a time, its last offset and its first. A new consumer group sends them once the
+/// oldest messages are deleted. The ACL file of RocketMQ 4 cannot grant them, so they are allowed for every account.
 pub(super) const ASKED_BY_READERS: (&str, &str) = ("authorizationWhitelist", "29,30,31");
 
 /// A broker keeps accounts in its store. Those of the values reach it in the form of RocketMQ 4.

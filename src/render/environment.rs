@@ -15,7 +15,7 @@ const FUEL: u64 = 10_000_000;
 macro_rules! templates {
     ($($name:literal),+ $(,)?) => {
         /// Every template with its text.
-        pub(super) const TEMPLATES: &[(&str, &str)] =
+        const TEMPLATES: &[(&str, &str)] =
             &[$(($name, include_str!(concat!("../../templates/", $name)))),+];
     };
 }
@@ -97,6 +97,12 @@ fn whitespace() -> Result<SyntaxConfig, Error> {
 fn text_of(name: &str) -> Result<&'static str, Error> {
     let found = TEMPLATES.iter().find(|(known, _)| *known == name).map(|(_, text)| *text);
     found.ok_or_else(|| Error::new(ErrorKind::TemplateNotFound, "no such template"))
+}
+
+/// Returns the `apiVersion` and the `kind` that a template writes; an unknown template fails when it is rendered.
+pub(super) fn type_of(name: &str) -> [&'static str; 2] {
+    let text = text_of(name).unwrap_or_default();
+    ["apiVersion: ", "kind: "].map(|key| text.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default())
 }
 
 /// The templates that a template includes.

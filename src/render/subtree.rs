@@ -27,23 +27,15 @@ pub(super) fn text_or_nothing(text: &str) -> yaml::Value {
     if text.is_empty() { yaml::Value::Null } else { text.into() }
 }
 
-/// Lays one tree over another: mappings are merged, everything else replaces.
-pub(super) fn overlay(base: yaml::Value, over: &yaml::Value) -> yaml::Value {
-    merge(base, over, Lists::Replace)
-}
-
-/// Adds one tree to another: mappings are merged, lists are joined, everything else replaces.
-pub(super) fn extend(base: yaml::Value, more: &yaml::Value) -> yaml::Value {
-    merge(base, more, Lists::Join)
-}
-
+/// What [`merge`] does where both trees have a list.
 #[derive(Clone, Copy)]
-enum Lists {
+pub(super) enum Lists {
     Replace,
     Join,
 }
 
-fn merge(base: yaml::Value, over: &yaml::Value, lists: Lists) -> yaml::Value {
+/// Lays one tree over another: mappings are merged, and scalars replace.
+pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: Lists) -> yaml::Value {
     match (base, over) {
         (base, yaml::Value::Null) => base,
         (yaml::Value::Mapping(mut base), yaml::Value::Mapping(over)) => {
@@ -69,8 +61,8 @@ mod tests {
     #[test]
     fn lists_are_replaced_or_joined() {
         let list = |word: &str| mapping([("a", mapping([("b", sequence([word.into()]))]))]);
-        assert_eq!(overlay(list("x"), &list("y")), list("y"));
+        assert_eq!(merge(list("x"), &list("y"), Lists::Replace), list("y"));
         let joined = mapping([("a", mapping([("b", sequence(["x".into(), "y".into()]))]))]);
-        assert_eq!(extend(list("x"), &list("y")), joined);
+        assert_eq!(merge(list("x"), &list("y"), Lists::Join), joined);
     }
 }

@@ -9,16 +9,13 @@ use super::network::{File, OpenPort, Port};
 use super::pod::{ContainerFacts, Env, PodFacts};
 use super::probe::{Question, Questions, Timing, Timings};
 
-use super::{Object, Sink, Template, coordinator, credentials, network, store, template, tls};
-use crate::cluster::Listener;
-use crate::cluster::{BrokerGroup, Cluster, Member, Replication, Role, naming};
+use super::{Object, Sink, coordinator, credentials, network, store, tls, workload};
+use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::own_metrics::OwnMetrics;
 use crate::render::subtree::{sequence, subtree};
 use crate::render::{Component, broker_config};
 use crate::values::{Exposure, Mode, OnConfigChange, ServiceType};
-
-const STATEFUL_SET: Template = template("broker-statefulset.yaml.j2", "apps/v1", "StatefulSet");
 
 /// Recovery of a large store takes long; a stall of its disk must not end a leader.
 const TIMINGS: Timings = Timings {
@@ -107,16 +104,16 @@ fn open_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec<Op
 /// Where members have ports of their own, the Service lists none of them, even for a group of one: a second member must not
 /// take a port away. A broker without copies never gets a second member.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
-    let copies = copy_port(group).map(|(name, port)| Port { name, port });
+    let copies = copy_port(group);
     let is_alone = !cluster.external.exposure.numbers_members() || copies.is_none();
     let broker = if is_alone { group.members.first() } else { None };
-    broker.map(|member| Port { name: "broker", port: member.port }).into_iter().chain(copies).collect()
+    broker.map(|member| ("broker".to_owned(), member.port)).into_iter().chain(copies).collect()
 }
 
 /// The port over which members copy messages, with its name.
-fn copy_port(group: &BrokerGroup) -> Option<(&'static str, u32)> {
+fn copy_port(group: &BrokerGroup) -> Option<Port> {
     let (listener, port) = group.copy_port()?;
-    Some((if listener == Listener::Raft { "raft" } else { "replication" }, port))
+    Some((if listener == Listener::Raft { "raft" } else { "replication" }.to_owned(), port))
 }
 
 fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Object {
@@ -132,7 +129,7 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
     }
     let (grace_period, anti_affinity) = (GRACE_PERIOD, *cluster.brokers.anti_affinity);
     let facts = PodFacts { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
-    // What is joined with a Secret is a file of its own, made before Java starts.
+    // A config that is merged with a Secret is a copy already, which an init container has made.
     let keeps_config = asks_script(group) && !credentials::joins_config(cluster, Role::Broker);
     let own = context! {
         headless => naming::headless(&name),
@@ -144,13 +141,12 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         logback_mount => logback::mount(cluster, Role::Broker),
         store => store::store(cluster, &group.store_path, &cluster.brokers.persistence.size),
     };
-    STATEFUL_SET.workload(cluster, name, facts, container(cluster, group), own)
+    workload("broker-statefulset.yaml.j2", cluster, name, facts, container(cluster, group), own)
 }
 
 fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
-    let (process, mut system) = (&cluster.brokers.process, logback::system_properties(cluster, Role::Broker));
-    system.extend(credentials::users_option(cluster));
-    let args = java::arguments(cluster, process, &system, "org.apache.rocketmq.broker.BrokerStartup");
+    let (process, users) = (&cluster.brokers.process, credentials::users_option(cluster));
+    let args = java::arguments(cluster, process, users, "org.apache.rocketmq.broker.BrokerStartup");
     let config = format!("{}/{OWN_FILE}", credentials::config_dir(cluster, Role::Broker));
     let server = java::server(cluster, args, config, Env::of_pod());
     ContainerFacts {
@@ -166,8 +162,8 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
 }
 
 /// All Pods of a StatefulSet declare the same ports, so each declares those of all members.
-fn container_ports(group: &BrokerGroup) -> Vec<(String, u32)> {
-    let copies = copy_port(group).map(|(name, port)| (name.to_owned(), port));
+fn container_ports(group: &BrokerGroup) -> Vec<Port> {
+    let copies = copy_port(group);
     match group.members.first() {
         Some(member) if group.has_one_port() => {
             let vip = group.topic_port(member).map(|port| ("vip".to_owned(), port));

@@ -5,7 +5,7 @@ use minijinja::context;
 use super::metadata::{Metadata, pairs, selector};
 use super::pod::{ContainerFacts, Env, PodFacts, file};
 use super::probe::{Questions, SPRING_BOOT};
-use super::{Object, Sink, Template, network, template};
+use super::{Object, Sink, network, object, workload};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -13,9 +13,6 @@ use crate::render::subtree::{mapping, port_or_nothing, sequence, subtree, text_o
 use crate::values::{AntiAffinity, Ingress, ServiceType};
 use crate::yaml;
 
-const SERVICE: Template = template("console-service.yaml.j2", "v1", "Service");
-const INGRESS: Template = template("console-ingress.yaml.j2", "networking.k8s.io/v1", "Ingress");
-const DEPLOYMENT: Template = template("console-deployment.yaml.j2", "apps/v1", "Deployment");
 const COMPONENT: Component = Component::Part(Role::Console);
 
 /// Where the console looks for its users; the default of every dashboard version.
@@ -46,7 +43,7 @@ fn service(cluster: &Cluster, console: &Console) -> Object {
     };
     let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
     meta.annotations.extend(sticky(console, STICKY_SERVICE));
-    network::open(cluster, SERVICE, meta, *console.service, own)
+    network::open(cluster, "console-service.yaml.j2", meta, *console.service, own)
 }
 
 fn ingress(cluster: &Cluster, console: &Console, wanted: &Ingress) -> Object {
@@ -61,7 +58,7 @@ fn ingress(cluster: &Cluster, console: &Console, wanted: &Ingress) -> Object {
         host => &wanted.host,
         port => console.port,
     };
-    INGRESS.object(meta, own)
+    object("console-ingress.yaml.j2", meta, own)
 }
 
 fn sticky(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
@@ -77,7 +74,7 @@ fn deployment(cluster: &Cluster, console: &Console) -> Object {
         users_volume => subtree(sequence(users.map(|secret| users_volume(secret)))),
     };
     let name = naming::console(&cluster.release.name);
-    DEPLOYMENT.workload(cluster, name, facts, container(cluster, console), own)
+    workload("console-deployment.yaml.j2", cluster, name, facts, container(cluster, console), own)
 }
 
 fn users_volume(secret: &str) -> yaml::Value {

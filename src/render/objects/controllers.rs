@@ -9,18 +9,14 @@ use super::network::{File, Port};
 use super::pod::{ContainerFacts, Env, PodFacts};
 use super::probe::{Question, Questions, Timing, Timings};
 
-use super::{Object, Sink, Template, network, store as storage, template};
+use super::{Object, Sink, network, store as storage, workload};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::own_metrics::OwnMetrics;
 use crate::rocketmq::{ports, properties};
 
-const STATEFUL_SET: Template = template("controller-statefulset.yaml.j2", "apps/v1", "StatefulSet");
 const COMPONENT: Component = Component::Part(Role::Controller);
-
-/// Where a controller is asked.
-pub(super) const PORT: Port = Port { name: "controller", port: ports::CONTROLLER as u32 };
 
 /// Where the volume is mounted.
 const STORE_PATH: &str = "/home/rocketmq/store";
@@ -33,14 +29,18 @@ pub(super) const TIMINGS: Timings = Timings {
 
 /// The liveness probe. It fails when a controller has miscounted the epochs of masters, which Java logs into this file.
 ///
-/// Controllers share a list of events, and each counts the masters in it. One that hears of an event before it has it begins with
-/// the list again, and counts all of it twice (dledger 0.3.2, in RocketMQ 5.5.0). After a restart of the controllers that is common.
-/// When another one leads later, it names masters with numbers that brokers take for old: no broker leads, and nobody can send.
-/// One that is started anew counts right.
+/// Controllers share a Raft log, and each counts the elections in it. One that is told to apply an entry which it does not have
+/// yet replays the whole log, and counts every election twice (dledger 0.3.2, in RocketMQ 5.5.0). That is common after the
+/// controllers restart. When another controller leads later, brokers take its epochs for outdated: no broker becomes master,
+/// and nobody can send. A restart makes the controller count right.
 ///
-/// Other errors of the same logger are no reason to end: after 1,000 events each start tells of a snapshot that RocketMQ never
-/// fills, and then reads the events themselves.
+/// Other errors of the same logger do not fail the probe: after 1,000 entries, each start logs an error about a snapshot that
+/// RocketMQ never fills, and then reads the log itself.
 const COUNTS: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
+
+pub(super) fn port() -> Port {
+    ("controller".to_owned(), ports::CONTROLLER.into())
+}
 
 /// Returns what the probes ask where a controller runs.
 pub(super) fn questions(port: u32) -> Questions {
@@ -55,7 +55,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     files.push(logback::file(cluster, Role::Controller, sink)?);
     let checksum = network::checksum(&files);
     sink.put(network::config(Metadata::new(cluster, COMPONENT, naming::config(name, "")), files)?)?;
-    sink.put(network::headless(cluster, COMPONENT, naming::headless(name), vec![PORT]))?;
+    sink.put(network::headless(cluster, COMPONENT, naming::headless(name), vec![port()]))?;
     for volume in volumes(cluster, COMPONENT, controllers) {
         sink.put(volume)?;
     }
@@ -111,18 +111,17 @@ fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process,
         replicas => *controllers.replicas,
         store => store(cluster, controllers),
     };
-    STATEFUL_SET.workload(cluster, name.clone(), facts, container(cluster, process), own)
+    workload("controller-statefulset.yaml.j2", cluster, name.clone(), facts, container(cluster, process), own)
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerFacts {
-    let system = logback::system_properties(cluster, Role::Controller);
-    let args = java::arguments(cluster, process, &system, "org.apache.rocketmq.controller.ControllerStartup");
+    let args = java::arguments(cluster, process, None, "org.apache.rocketmq.controller.ControllerStartup");
     let metrics = OwnMetrics::of_controllers(cluster).port();
     let config = format!("{CONFIG_DIR}/{OWN_FILE}");
 
     ContainerFacts {
-        ports: [(PORT.name.to_owned(), PORT.port)].into_iter().chain(metrics).collect(),
-        probes: Some((questions(PORT.port), &TIMINGS)),
+        ports: [port()].into_iter().chain(metrics).collect(),
+        probes: Some((questions(ports::CONTROLLER.into()), &TIMINGS)),
         ..java::server(cluster, args, config, Env::of_pod())
     }
 }

@@ -52,12 +52,12 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Value {
     subtree(sequence([pod::file("config", format!("{}/conf/{name}", cluster.image.home), &name)]))
 }
 
-/// Returns the system properties that make the process, and the client inside it, log through the file.
-pub(super) fn system_properties(cluster: &Cluster, role: Role) -> Vec<String> {
+/// Returns the system property that makes the process, and the client inside it, log through the file.
+pub(super) fn system_property(cluster: &Cluster, role: Role) -> String {
     if cluster.version.is_v5() {
-        vec![format!("-Drmq.logback.configurationFile={CONFIG_DIR}/{}", file_name(cluster, role))]
+        format!("-Drmq.logback.configurationFile={CONFIG_DIR}/{}", file_name(cluster, role))
     } else {
-        vec!["-Drocketmq.client.logUseSlf4j=true".to_owned()]
+        "-Drocketmq.client.logUseSlf4j=true".to_owned()
     }
 }
 

@@ -5,13 +5,11 @@ use minijinja::context;
 use super::metadata::{Metadata, Pairs, pairs, selector};
 use super::pod::{ContainerFacts, Env, PodFacts};
 use super::probe::{Questions, SPRING_BOOT};
-use super::{Object, Sink, Template, template};
+use super::{Object, Sink, object, workload};
 use crate::cluster::{Cluster, Exporter, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 
-const SERVICE: Template = template("metrics-service.yaml.j2", "v1", "Service");
-const DEPLOYMENT: Template = template("exporter-deployment.yaml.j2", "apps/v1", "Deployment");
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
@@ -27,13 +25,13 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
 
 fn service(cluster: &Cluster, port: u16, selector: &Pairs) -> Object {
     let meta = Metadata::new(cluster, COMPONENT, naming::metrics(&cluster.release.name));
-    SERVICE.object(meta, context! { selector => pairs(selector), port })
+    object("metrics-service.yaml.j2", meta, context! { selector => pairs(selector), port })
 }
 
 fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
     let facts = PodFacts::of(&exporter.process);
     let name = naming::exporter(&cluster.release.name);
-    DEPLOYMENT.workload(cluster, name, facts, container(cluster, exporter), context! {})
+    workload("exporter-deployment.yaml.j2", cluster, name, facts, container(cluster, exporter), context! {})
 }
 
 /// The exporter is a Spring Boot program: the environment reaches every setting, whatever the image starts it with.

@@ -26,6 +26,7 @@ mod topics;
 
 use minijinja::{Value, context};
 
+use super::environment::type_of;
 use super::subtree::subtree;
 use super::{Component, Rendered, Sink};
 use crate::cluster::Cluster;
@@ -47,7 +48,8 @@ pub(in crate::render) struct Object {
 
 /// Hands over every object of the cluster but the smoke test.
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
-    sink.put(service_account(cluster))?;
+    let account = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
+    sink.put(object("service-account.yaml.j2", account, context! {}))?;
     tls::each(cluster, sink)?;
     namesrv::each(cluster, sink)?;
     controllers::each(cluster, sink)?;
@@ -61,48 +63,30 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     policies::each(cluster, sink)
 }
 
-/// The template of a kind of object with its group and version.
-#[derive(Clone, Copy)]
-struct Template {
-    file: &'static str,
-    api_version: &'static str,
-    kind: &'static str,
+/// Returns a workload. Its template gets the Pod and its main container, beside what is its own.
+fn workload(template: &'static str, cluster: &Cluster, name: String, pod: PodFacts, main: ContainerFacts, own: Value) -> Object {
+    let meta = Metadata::of_workload(cluster, pod.component, name);
+    let context = context! {
+        selector => pairs(pod_labels(cluster, pod.component)),
+        container => pod::container(cluster, pod.process, main),
+        pod => pod::pod(cluster, pod),
+        logs_limit => logback::volume_size(cluster),
+        ..own
+    };
+    object(template, meta, context)
 }
 
-const fn template(file: &'static str, api_version: &'static str, kind: &'static str) -> Template {
-    Template { file, api_version, kind }
+/// Returns an object whose template is given the metadata beside what is its own.
+fn object(template: &'static str, meta: Metadata, own: Value) -> Object {
+    let Metadata { component, name, namespace, labels, annotations } = meta;
+    let meta = context! {
+        name => &name,
+        namespace => subtree(namespace.as_deref().map_or(yaml::Value::Null, Into::into)),
+        labels => pairs(labels),
+        annotations => pairs(annotations),
+    };
+    let [api_version, kind] = type_of(template);
+    let head = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
+    Object { head, context: context! { meta, ..own } }
 }
 
-impl Template {
-    /// Returns a workload. Its template gets the Pod and its main container, beside what is its own.
-    fn workload(self, cluster: &Cluster, name: String, pod: PodFacts<'_>, main: ContainerFacts, own: Value) -> Object {
-        let meta = Metadata::of_workload(cluster, pod.component, name);
-        let context = context! {
-            selector => pairs(pod_labels(cluster, pod.component)),
-            container => pod::container(cluster, pod.process, main),
-            pod => pod::pod(cluster, pod),
-            logs_limit => logback::volume_size(cluster),
-            ..own
-        };
-        self.object(meta, context)
-    }
-
-    /// Returns an object whose template is given the metadata beside what is its own.
-    fn object(self, meta: Metadata, own: Value) -> Object {
-        let Metadata { component, name, namespace, labels, annotations } = meta;
-        let meta = context! {
-            name => &name,
-            namespace => subtree(namespace.as_deref().map_or(yaml::Value::Null, Into::into)),
-            labels => pairs(labels),
-            annotations => pairs(annotations),
-        };
-        let Self { file: template, api_version, kind } = self;
-        let head = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
-        Object { head, context: context! { meta, ..own } }
-    }
-}
-
-fn service_account(cluster: &Cluster) -> Object {
-    let meta = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
-    template("service-account.yaml.j2", "v1", "ServiceAccount").object(meta, context! {})
-}

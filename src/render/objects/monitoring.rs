@@ -4,15 +4,13 @@ use minijinja::{Value, context};
 
 use super::metadata::{Metadata, Pairs, pairs, selector};
 use super::network::{File, config};
-use super::{Object, Sink, Template, template};
+use super::{Object, Sink, object};
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 use crate::render::monitoring::alerts::{self, Alert};
 use crate::render::monitoring::dashboard;
 
-const POD_MONITOR: Template = template("pod-monitor.yaml.j2", "monitoring.coreos.com/v1", "PodMonitor");
-const RULES: Template = template("prometheus-rule.yaml.j2", "monitoring.coreos.com/v1", "PrometheusRule");
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
 /// By this label the sidecar of Grafana finds dashboards unless it is told otherwise.
@@ -48,14 +46,14 @@ fn pod_monitor(cluster: &Cluster) -> Object {
     let mut selector = selector(cluster, COMPONENT);
     selector.remove("app.kubernetes.io/component");
     let own = context! { selector => pairs(selector), interval => &pod_monitor.interval };
-    POD_MONITOR.object(meta(cluster, &pod_monitor.labels), own)
+    object("pod-monitor.yaml.j2", meta(cluster, &pod_monitor.labels), own)
 }
 
 fn rules(cluster: &Cluster) -> Object {
     let Release { name, namespace } = &cluster.release;
     let alerts: Vec<Value> = alerts::all(cluster).into_iter().map(|alert| rule(&cluster.release, alert)).collect();
     let own = context! { group => format!("{namespace}/{name}"), alerts };
-    RULES.object(meta(cluster, &cluster.monitoring.alerts.labels), own)
+    object("prometheus-rule.yaml.j2", meta(cluster, &cluster.monitoring.alerts.labels), own)
 }
 
 /// The labels tell alerts apart: many clusters and groups have one of the same name.

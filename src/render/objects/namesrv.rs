@@ -8,7 +8,7 @@ use super::metadata::{Metadata, Pairs, pairs, selector};
 use super::network::{File, OpenPort, Port};
 use super::pod::{ContainerFacts, Env, PodFacts};
 use super::probe::{Questions, Timing, Timings};
-use super::{Object, Sink, Template, controllers, network, store, template};
+use super::{Object, Sink, controllers, network, store, workload};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -16,8 +16,6 @@ use crate::render::own_metrics::OwnMetrics;
 use crate::rocketmq::properties;
 use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 
-const SERVICE: Template = template("namesrv-service.yaml.j2", "v1", "Service");
-const STATEFUL_SET: Template = template("namesrv-statefulset.yaml.j2", "apps/v1", "StatefulSet");
 const COMPONENT: Component = Component::Part(Role::NameServer);
 const CONFIG_FILE: &str = "namesrv.conf";
 
@@ -43,7 +41,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     if *cluster.external.exposure == Exposure::LoadBalancer {
         let own = context! { selector => pairs(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
         let meta = Metadata::for_clients(cluster, COMPONENT, name.clone());
-        sink.put(network::open(cluster, SERVICE, meta, ServiceType::LoadBalancer, own))?;
+        sink.put(network::open(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, own))?;
     }
     for volume in embedded(cluster).iter().flat_map(|controllers| controllers::volumes(cluster, COMPONENT, controllers))
     {
@@ -54,8 +52,8 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
 }
 
 fn ports(cluster: &Cluster) -> Vec<Port> {
-    let own = Port { name: "namesrv", port: u32::from(*cluster.name_servers.port) };
-    [own].into_iter().chain(embedded(cluster).map(|_| controllers::PORT)).collect()
+    let own = ("namesrv".to_owned(), u32::from(*cluster.name_servers.port));
+    [own].into_iter().chain(embedded(cluster).map(|_| controllers::port())).collect()
 }
 
 /// The controllers inside the name servers, if they are there.
@@ -107,12 +105,11 @@ fn stateful_set(cluster: &Cluster, name: String, checksum: Pairs) -> Object {
         logback_mount => logback::mount(cluster, Role::NameServer),
         store => embedded(cluster).map_or_else(store::none, |controllers| controllers::store(cluster, controllers)),
     };
-    STATEFUL_SET.workload(cluster, name, facts, container(cluster, process), own)
+    workload("namesrv-statefulset.yaml.j2", cluster, name, facts, container(cluster, process), own)
 }
 
 fn container(cluster: &Cluster, process: &Process) -> ContainerFacts {
-    let system = logback::system_properties(cluster, Role::NameServer);
-    let args = java::arguments(cluster, process, &system, "org.apache.rocketmq.namesrv.NamesrvStartup");
+    let args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
     let (file, env) = match embedded(cluster) {
         None => (CONFIG_FILE, Env::default()),
         Some(_) => (OWN_FILE, Env::of_pod()),
@@ -121,7 +118,7 @@ fn container(cluster: &Cluster, process: &Process) -> ContainerFacts {
     let port = u32::from(*cluster.name_servers.port);
     let metrics = embedded(cluster).and_then(|_| OwnMetrics::of_controllers(cluster).port());
     ContainerFacts {
-        ports: ports(cluster).into_iter().map(|Port { name, port }| (name.to_owned(), port)).chain(metrics).collect(),
+        ports: ports(cluster).into_iter().chain(metrics).collect(),
         probes: Some(match embedded(cluster) {
             None => (Questions::port(port), &TIMINGS),
             Some(_) => (controllers::questions(port), &controllers::TIMINGS),

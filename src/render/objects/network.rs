@@ -5,7 +5,7 @@ use std::net::Ipv4Addr;
 use minijinja::{Value, context};
 
 use super::metadata::{Metadata, Pairs, pairs, selector};
-use super::{Object, Template, template};
+use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::digest;
@@ -14,17 +14,8 @@ use crate::render::subtree::{mapping, port_or_nothing, sequence, subtree, text_o
 use crate::values::{ServiceType, TrafficPolicy};
 use crate::yaml;
 
-const HEADLESS: Template = template("headless-service.yaml.j2", "v1", "Service");
-const OF_POD: Template = template("pod-service.yaml.j2", "v1", "Service");
-const BUDGET: Template = template("disruption-budget.yaml.j2", "policy/v1", "PodDisruptionBudget");
-const CONFIG: Template = template("config.yaml.j2", "v1", "ConfigMap");
-
-/// A named port.
-#[derive(Clone, Debug)]
-pub(super) struct Port {
-    pub(super) name: &'static str,
-    pub(super) port: u32,
-}
+/// A port with its name.
+pub(super) type Port = (String, u32);
 
 /// A file of a ConfigMap.
 #[derive(Clone, Debug)]
@@ -41,10 +32,9 @@ pub(super) fn scripts(scripts: &[(&str, &str)]) -> Vec<File> {
 
 /// Gives the Pods of a StatefulSet their DNS names.
 pub(super) fn headless(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
-    let port = |Port { name, port }: Port| context! { name, port };
-    let ports: Vec<Value> = ports.into_iter().map(port).collect();
+    let ports: Vec<Value> = ports.into_iter().map(|(name, port)| context! { name, port }).collect();
     let own = context! { selector => pairs(selector(cluster, component)), ports };
-    HEADLESS.object(Metadata::new(cluster, component, name), own)
+    object("headless-service.yaml.j2", Metadata::new(cluster, component, name), own)
 }
 
 /// A port of a Pod with the one under which every node serves it, if they do.
@@ -70,7 +60,7 @@ pub(super) fn of_pod(
     };
     let ports: Vec<Value> = ports.into_iter().map(port).collect();
     let own = context! { selector => pairs(selector), ports };
-    open(cluster, OF_POD, Metadata::new(cluster, component, pod.to_owned()), kind, own)
+    open(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, own)
 }
 
 /// The annotations from which ExternalDNS takes the name of a load balancer: from 0.22 on it reads only the first, before
@@ -78,13 +68,13 @@ pub(super) fn of_pod(
 const DNS_NAMES: [&str; 2] = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
 
 /// Returns a Service that clients outside may come in at.
-pub(super) fn open(cluster: &Cluster, template: Template, mut meta: Metadata, kind: ServiceType, own: Value) -> Object {
+pub(super) fn open(cluster: &Cluster, template: &'static str, mut meta: Metadata, kind: ServiceType, own: Value) -> Object {
     let balancer = match kind {
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
         ServiceType::LoadBalancer => load_balancer(&cluster.external, &mut meta),
     };
     let service = context! { type => kind.word(), balancer => subtree(balancer) };
-    template.object(meta, context! { service, ..own })
+    object(template, meta, context! { service, ..own })
 }
 
 fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
@@ -110,7 +100,7 @@ fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
 /// Lets a drain take one Pod at a time.
 pub(super) fn disruption_budget(cluster: &Cluster, component: Component, name: String) -> Object {
     let own = context! { selector => pairs(selector(cluster, component)) };
-    BUDGET.object(Metadata::new(cluster, component, name), own)
+    object("disruption-budget.yaml.j2", Metadata::new(cluster, component, name), own)
 }
 
 /// What the API server takes as the data of one ConfigMap (`MaxSecretSize` of `k8s.io/kubernetes/pkg/apis/core`).
@@ -130,7 +120,7 @@ pub(super) fn config(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnos
             .into());
     }
     let files: Vec<Value> = files.into_iter().map(|File { name, text }| context! { name, text }).collect();
-    Ok(CONFIG.object(meta, context! { files }))
+    Ok(object("config.yaml.j2", meta, context! { files }))
 }
 
 /// Returns the annotation with a hash of config files, by which a changed config restarts a Pod.

@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use minijinja::{Value, context};
 
 use super::metadata::{Pairs, pairs, pairs_node, pod_labels, selector};
+use super::network::Port;
 use super::probe::{Question, Questions, Timing, Timings, probe, run};
 use super::{credentials, joined, own_name, tls};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::render::Component;
-use crate::render::subtree::{extend, mapping, sequence, subtree, text_or_nothing};
+use crate::render::subtree::{Lists, mapping, merge, sequence, subtree};
 use crate::settings::Quantity;
 use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
@@ -48,6 +49,7 @@ pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
     let first = first.chain(joined::ask(cluster, facts.component));
     let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, facts.process.role));
     let volumes = volumes.chain(joined::volume(cluster, facts.process.role));
+    let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
     let affinity = anti_affinity(facts.anti_affinity, selector(cluster, facts.component));
@@ -55,18 +57,18 @@ pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
         labels => pairs(labels),
         annotations => pairs(annotations),
         service_account => if account.is_empty() { &cluster.release.name } else { account },
-        image_pull_secrets => pull_secrets(cluster),
-        priority_class_name => subtree(text_or_nothing(&workload.priority_class_name)),
+        image_pull_secrets => subtree(sequence(pull_secrets)),
+        priority_class_name => subtree(workload.priority_class_name.as_str()),
         grace_period => facts.grace_period,
         ids => subtree(ids(cluster, facts.uid)),
         host_aliases => host_aliases(cluster, facts.component),
         node_selector => pairs(&workload.node_selector),
-        affinity => subtree(extend(affinity, &workload.affinity.value)),
+        affinity => subtree(merge(affinity, &workload.affinity.value, Lists::Join)),
         tolerations => nodes(&workload.tolerations),
         topology_spread => nodes(&workload.topology_spread),
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
         // By default such a Pod asks the DNS of its node, which knows no name of the Kubernetes cluster.
-        dns_policy => subtree(text_or_nothing(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" })),
+        dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
         init_containers => subtree(sequence(first.chain(values(&workload.init_containers)))),
         sidecars => nodes(&workload.sidecars),
         extra_volumes => subtree(sequence(volumes.chain(values(&workload.extra_volumes)))),
@@ -82,11 +84,6 @@ fn ids(cluster: &Cluster, uid: i64) -> yaml::Value {
         return mapping(["runAsUser", "runAsGroup", "fsGroup"].map(|name| (name, yaml::Value::Int(uid))));
     }
     mapping([("supplementalGroups", sequence([yaml::Value::Int(UID)]))])
-}
-
-fn pull_secrets(cluster: &Cluster) -> Value {
-    let secret = |name: &String| mapping([("name", name.as_str().into())]);
-    subtree(sequence(cluster.image.pull_secrets.iter().map(secret)))
 }
 
 /// A broker name with a domain must resolve when Java starts, and in every Pod that talks to brokers, before anyone has
@@ -138,8 +135,7 @@ pub(super) struct ContainerFacts {
     pub(super) command: Vec<String>,
     pub(super) args: Vec<String>,
     pub(super) env: Env,
-    /// Each port with its name.
-    pub(super) ports: Vec<(String, u32)>,
+    pub(super) ports: Vec<Port>,
     /// What is asked, and how often.
     pub(super) probes: Option<(Questions, &'static Timings)>,
     /// The command that is run before the container is stopped.
@@ -164,7 +160,7 @@ pub(super) fn container(cluster: &Cluster, process: &Process, facts: ContainerFa
     context! {
         image => &process.image,
         pull_policy => &cluster.image.pull_policy,
-        working_dir => subtree(text_or_nothing(&facts.working_dir)),
+        working_dir => subtree(facts.working_dir.as_str()),
         command => words(&facts.command),
         args => words(&facts.args),
         env => facts.env.with(cluster, &workload.extra_env),
@@ -216,8 +212,8 @@ fn variable(name: &str, value: &str) -> yaml::Value {
     mapping([("name", name.into()), ("value", unexpanded(value).into())])
 }
 
-fn ports(ports: Vec<(String, u32)>) -> Value {
-    let port = |(name, port): (String, u32)| {
+fn ports(ports: Vec<Port>) -> Value {
+    let port = |(name, port): Port| {
         mapping([("name", name.into()), ("containerPort", i64::from(port).into()), ("protocol", "TCP".into())])
     };
     subtree(sequence(ports.into_iter().map(port)))

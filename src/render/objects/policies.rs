@@ -3,7 +3,7 @@
 use minijinja::context;
 
 use super::metadata::{Metadata, pairs, pairs_node, selector};
-use super::{Sink, Template, template};
+use super::{Sink, object};
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -11,8 +11,6 @@ use crate::render::own_metrics::OwnMetrics;
 use crate::render::subtree::{mapping, sequence, subtree};
 use crate::rocketmq::ports;
 use crate::yaml;
-
-const POLICY: Template = template("network-policy.yaml.j2", "networking.k8s.io/v1", "NetworkPolicy");
 
 /// Who connects.
 #[derive(Clone, Copy)]
@@ -42,7 +40,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     all.into_iter().try_for_each(|(component, name, ports)| {
         let ingress = ports.into_iter().map(|(port, from)| rule(cluster, port, from));
         let own = context! { selector => pairs(selector(cluster, component)), ingress => subtree(sequence(ingress)) };
-        sink.put(POLICY.object(Metadata::new(cluster, component, name), own))
+        sink.put(object("network-policy.yaml.j2", Metadata::new(cluster, component, name), own))
     })
 }
 

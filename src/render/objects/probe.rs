@@ -1,6 +1,6 @@
 //! Probes that do not kill: a broker may recover for an hour, and a stall of its disk must not end it.
 
-use crate::render::subtree::{mapping, overlay, sequence};
+use crate::render::subtree::{Lists, mapping, merge, sequence};
 use crate::yaml::{self, Node};
 
 /// Times of a probe, in seconds but for the last.
@@ -76,7 +76,7 @@ pub(super) fn probe(question: Question, timing: Timing, changes: Option<&Node>) 
         ("failureThreshold", yaml::Value::Int(timing.failures)),
     ]);
     match changes {
-        Some(changes) => overlay(whole, &changes.value),
+        Some(changes) => merge(whole, &changes.value, Lists::Replace),
         None => whole,
     }
 }

@@ -9,7 +9,7 @@ use super::metadata::{Metadata, Pairs, pairs, selector};
 use super::network::File;
 use super::pod::{ContainerFacts, Env, PodFacts};
 use super::probe::{Question, Questions, Timing, Timings};
-use super::{Object, Sink, Template, credentials, network, template, tls};
+use super::{Object, Sink, credentials, network, tls, workload};
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
@@ -19,8 +19,6 @@ use crate::render::subtree::{port_or_nothing, subtree};
 use crate::rocketmq::ports;
 use crate::values::AntiAffinity;
 
-const SERVICE: Template = template("proxy-service.yaml.j2", "v1", "Service");
-const DEPLOYMENT: Template = template("proxy-deployment.yaml.j2", "apps/v1", "Deployment");
 const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
 const SCRIPT: &str = include_str!("../../../templates/proxy.sh");
@@ -110,7 +108,7 @@ fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
         remoting_on_nodes => on_nodes(proxies.node_port.as_ref().map(|_| *proxies.remoting_port)),
     };
     let meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
-    network::open(cluster, SERVICE, meta, *proxies.service, own)
+    network::open(cluster, "proxy-service.yaml.j2", meta, *proxies.service, own)
 }
 
 fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: Pairs) -> Object {
@@ -125,13 +123,12 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: Pairs) -> Object {
         config => naming::config(&name, ""),
         replicas => *proxies.replicas,
     };
-    DEPLOYMENT.workload(cluster, name, facts, container(cluster, proxies), own)
+    workload("proxy-deployment.yaml.j2", cluster, name, facts, container(cluster, proxies), own)
 }
 
 fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerFacts {
-    let mut system = logback::system_properties(cluster, Role::Proxy);
-    system.push("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
-    let java = java::arguments(cluster, &proxies.process, &system, "org.apache.rocketmq.proxy.ProxyStartup");
+    let offsets = Some("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
+    let java = java::arguments(cluster, &proxies.process, offsets, "org.apache.rocketmq.proxy.ProxyStartup");
     let script = [format!("{CONFIG_DIR}/proxy.sh"), "start".to_owned(), "java".to_owned()];
     let options = ["-pc".to_owned(), format!("{}/{CONFIG_FILE}", credentials::config_dir(cluster, Role::Proxy))];
     let grpc = u32::from(ports::PROXY_GRPC);

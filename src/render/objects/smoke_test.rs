@@ -4,10 +4,9 @@ use minijinja::context;
 
 use super::java;
 use super::pod::{ContainerFacts, Env, PodFacts};
-use super::{Object, Template, template};
+use super::{Object, workload};
 use crate::cluster::{Cluster, naming};
 
-const JOB: Template = template("smoke-test-job.yaml.j2", "batch/v1", "Job");
 const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 
 /// Seconds that the script may take to end after its own deadline.
@@ -34,5 +33,5 @@ pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Ob
     let container = ContainerFacts { command, args: vec![SCRIPT.to_owned()], env, ..ContainerFacts::default() };
     let own = context! { deadline => deadline(cluster) };
     let name = naming::smoke_test(&cluster.release.name, content_hash);
-    JOB.workload(cluster, name, facts, container, own)
+    workload("smoke-test-job.yaml.j2", cluster, name, facts, container, own)
 }

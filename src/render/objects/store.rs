@@ -3,7 +3,7 @@
 use minijinja::{Value, context};
 
 use super::metadata::Metadata;
-use super::{Object, Template, template};
+use super::{Object, object};
 use crate::cluster::{Cluster, naming};
 use crate::render::Component;
 use crate::render::subtree::{mapping, sequence, subtree};
@@ -11,7 +11,6 @@ use crate::settings::Quantity;
 use crate::values::PersistenceType;
 use crate::yaml;
 
-const LOCAL_VOLUME: Template = template("local-volume.yaml.j2", "v1", "PersistentVolume");
 pub(in crate::render) const CLAIM: &str = "store";
 
 /// Returns what a template writes of Pods that keep nothing.
@@ -81,5 +80,5 @@ pub(super) fn local_volume(
         node => &node.name.value,
     };
     let meta = Metadata::of_volume(cluster, component, naming::local_volume(namespace, pod));
-    Some(LOCAL_VOLUME.object(meta, own))
+    Some(object("local-volume.yaml.j2", meta, own))
 }

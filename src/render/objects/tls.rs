@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::metadata::Metadata;
 use super::pod::{Env, folder};
-use super::{Sink, Template, template};
+use super::{Sink, object};
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -17,7 +17,6 @@ use crate::render::Component;
 use crate::render::subtree::{mapping, sequence, subtree};
 use crate::yaml;
 
-const CERTIFICATE: Template = template("certificate.yaml.j2", "cert-manager.io/v1", "Certificate");
 const VOLUME: &str = "certificate";
 const DIR: &str = "/run/tls";
 
@@ -39,7 +38,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
         addresses => texts(addresses),
     };
     let meta = Metadata::new(cluster, Component::Shared, naming::certificate(&cluster.release.name));
-    sink.put(CERTIFICATE.object(meta, own))
+    sink.put(object("certificate.yaml.j2", meta, own))
 }
 
 /// Returns the options of a Java process that serves.

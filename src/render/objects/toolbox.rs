@@ -3,12 +3,11 @@
 use minijinja::context;
 
 use super::pod::{ContainerFacts, Env, PodFacts};
-use super::{Sink, Template, java, joined, template};
+use super::{Sink, java, joined, workload};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 
-const DEPLOYMENT: Template = template("toolbox-deployment.yaml.j2", "apps/v1", "Deployment");
 const COMPONENT: Component = Component::Part(Role::Toolbox);
 
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
@@ -25,5 +24,5 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     };
     joined::scripts(cluster, COMPONENT).map_or(Ok(()), |config| sink.put(config?))?;
     let name = naming::toolbox(&cluster.release.name);
-    sink.put(DEPLOYMENT.workload(cluster, name, facts, container, context! {}))
+    sink.put(workload("toolbox-deployment.yaml.j2", cluster, name, facts, container, context! {}))
 }

@@ -3,13 +3,12 @@
 use minijinja::context;
 
 use super::pod::{ContainerFacts, Env, PodFacts};
-use super::{Sink, Template, template, tls};
+use super::{Sink, tls, workload};
 use crate::cluster::{Cluster, Topics, naming};
 use crate::diagnostic::Diagnostics;
 
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
-const JOB: Template = template("topics-job.yaml.j2", "batch/v1", "Job");
 const SCRIPT: &str = concat!(
     include_str!("../../../templates/remoting.sh"),
     include_str!("../../../templates/request.sh"),
@@ -21,7 +20,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     sink.put_job(|content_hash| {
         let facts = PodFacts { grace_period: 1, ..PodFacts::of(&topics.process) };
         let name = naming::topics(&cluster.release.name, content_hash);
-        JOB.workload(cluster, name, facts, container(cluster, topics), context! {})
+        workload("topics-job.yaml.j2", cluster, name, facts, container(cluster, topics), context! {})
     })
 }
 
