@@ -12,7 +12,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Command};
 
 use crate::cli::Caller;
-use crate::cli::commands::{self, Entry, Subcommand, flags};
+use crate::cli::commands::{self, Subcommand, flags};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -26,21 +26,27 @@ const CLUSTER_FLAGS: [&str; 2] = ["context", "kubeconfig"];
 /// A command with its arguments, or what is wrong with the call.
 type Parsed = Result<(&'static Subcommand, ArgMatches), clap::Error>;
 
-const EXAMPLES: &str = "\
+const ROOT: Subcommand = Subcommand {
+    name: "rmq",
+    about: "RocketMQ on Kubernetes: turns a short values file into the manifests of a cluster. rmq never contacts a cluster.",
+    examples: "\
 Examples:
   {program} init values.yaml                    create a values file
   {program} render -f values.yaml -n mq         print the manifests
   {program} render -f values.yaml -n mq | kubectl apply --server-side -f -
 
-Exit codes: 0 success, possibly with warnings; 1 `lint` or `survives` found a problem; 2 failure, with nothing on stdout.";
+Exit codes: 0 success, possibly with warnings; 1 `lint` or `survives` found a problem; 2 failure, with nothing on stdout.",
+    grammar: |command| command.version(env!("CARGO_PKG_VERSION")),
+    below: commands::ALL,
+    ..Subcommand::PLAIN
+};
 
 /// Runs a call, the name of the program first, and returns its exit code.
 pub fn run(words: &[OsString], caller: Caller) -> u8 {
-    if words.get(1).is_some_and(|word| word == commands::complete::NAME) {
-        return exit_code(io::write_stdout(&commands::complete::answer(
-            root(&caller.program),
-            words.get(2..).unwrap_or(&[]),
-        )));
+    if let [_, word, typed @ ..] = words
+        && word == commands::complete::NAME
+    {
+        return exit_code(io::write_stdout(&commands::complete::answer(root(&caller.program), typed)));
     }
     match parse(&caller.program, words) {
         Ok((command, matches)) => execute(caller, command, &matches),
@@ -50,30 +56,19 @@ pub fn run(words: &[OsString], caller: Caller) -> u8 {
 
 /// Returns the grammar of all commands.
 pub(crate) fn root(program: &str) -> Command {
-    Command::new("rmq")
-        .bin_name(program)
-        .version(env!("CARGO_PKG_VERSION"))
-        .about("RocketMQ on Kubernetes: turns a short values file into the manifests of a cluster. rmq never contacts a cluster.")
-        .after_help(examples(EXAMPLES, program))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
-        .args(shared().map(|arg| arg.global(true)))
-        .subcommands(commands::ALL.iter().map(|entry| build(*entry, program)))
+    build(&ROOT, program, program).args(shared())
 }
 
-fn build(entry: Entry, program: &str) -> Command {
-    match entry {
-        Entry::Command(command) => {
-            let built = (command.grammar)(Command::new(command.name)).bin_name(format!("{program} {}", command.name));
-            built.about(command.about).after_help(examples(command.examples, program))
-        }
-        Entry::Group(group) => {
-            let name = format!("{program} {}", group.name);
-            let built = Command::new(group.name).subcommands(group.entries.iter().map(|entry| build(*entry, &name)));
-            let built = built.bin_name(name).about(group.about).after_help(examples(group.examples, program));
-            built.subcommand_required(true).arg_required_else_help(true)
-        }
-    }
+/// Returns the grammar of a command. `typed` is what calls it, and `program` the same without its own word.
+fn build(command: &Subcommand, program: &str, typed: &str) -> Command {
+    let is_group = !command.below.is_empty();
+    (command.grammar)(Command::new(command.name))
+        .bin_name(typed)
+        .about(command.about)
+        .after_help(examples(command.examples, program))
+        .subcommand_required(is_group)
+        .arg_required_else_help(is_group)
+        .subcommands(command.below.iter().map(|inner| build(inner, typed, &format!("{typed} {}", inner.name))))
 }
 
 /// Returns examples as they are typed here.
@@ -89,49 +84,22 @@ fn examples(examples: &str, program: &str) -> String {
     }
 }
 
-fn parse(program: &str, words: &[OsString]) -> Parsed {
-    match called(words, commands::ALL) {
-        Some(entry) => parse_entry(entry, program, words.get(1..).unwrap_or_default()),
-        None => parse_any(root(program), commands::ALL, words),
+fn parse(program: &str, mut words: &[OsString]) -> Parsed {
+    let (mut command, mut program, mut typed) = (&ROOT, program.to_owned(), program.to_owned());
+    while let [_, word, ..] = words
+        && let Some(inner) = word.to_str().and_then(|word| command.find(word))
+    {
+        program.clone_from(&typed);
+        typed = format!("{typed} {}", inner.name);
+        (command, words) = (inner, &words[1..]);
     }
-}
-
-/// Returns the command or group that the second word calls.
-fn called(words: &[OsString], entries: &[Entry]) -> Option<Entry> {
-    words.get(1).and_then(|word| word.to_str()).and_then(|word| commands::find(entries, word))
-}
-
-/// Reads a call from the word on that stands for an entry.
-fn parse_entry(entry: Entry, program: &str, words: &[OsString]) -> Parsed {
-    let group = match entry {
-        Entry::Command(command) => {
-            let mut grammar = build(entry, program).args(shared());
-            let matches = grammar.try_get_matches_from_mut(words)?;
-            return check(command, &mut grammar, matches);
-        }
-        Entry::Group(group) => group,
-    };
-    match called(words, group.entries) {
-        Some(inner) => parse_entry(inner, &format!("{program} {}", group.name), words.get(1..).unwrap_or_default()),
-        None => parse_any(build(entry, program).args(shared().map(|arg| arg.global(true))), group.entries, words),
-    }
-}
-
-/// Reads a call that begins with a flag, a mistake, or nothing.
-fn parse_any(mut grammar: Command, mut entries: &[Entry], words: &[OsString]) -> Parsed {
+    let mut grammar = build(command, &program, &typed).args(shared());
     let mut matches = grammar.try_get_matches_from_mut(words)?;
+    // Where a flag stands before the name of the command, clap has found the command.
     while let Some((name, inner)) = matches.remove_subcommand() {
+        command = command.find(&name).ok_or_else(|| grammar.error(ErrorKind::MissingSubcommand, "a command is missing"))?;
         matches = inner;
-        match commands::find(entries, &name) {
-            Some(Entry::Command(command)) => return check(command, &mut grammar, matches),
-            Some(Entry::Group(group)) => entries = group.entries,
-            None => break,
-        }
     }
-    Err(grammar.error(ErrorKind::MissingSubcommand, "a command is missing"))
-}
-
-fn check(command: &'static Subcommand, grammar: &mut Command, matches: ArgMatches) -> Parsed {
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));
     if let Some(flag) = cluster_flag {
         let message = format!(
@@ -152,7 +120,7 @@ fn shared() -> [Arg; 4] {
     let format = format.hide_default_value(true);
     let quiet = flags::switch("quiet", "Print errors and warnings, but no hints or next steps").short('q');
     let [context, kubeconfig] = CLUSTER_FLAGS.map(|flag| Arg::new(flag).long(flag).hide(true));
-    [format, quiet, context, kubeconfig]
+    [format, quiet, context, kubeconfig].map(|arg| arg.global(true))
 }
 
 fn execute(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, no_check, paths, text};
+use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::code::{self, File};
@@ -24,8 +24,8 @@ Examples:
 The program sends messages and waits until it has received them all: a test of your connection, and code to start from.
 java-grpc, go-grpc, python and node use gRPC, which needs proxy.enabled: true.",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

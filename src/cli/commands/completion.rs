@@ -4,7 +4,7 @@ use crate::diagnostic::Diagnostics;
 use clap::{Arg, ArgMatches, Command};
 use clap_complete::Shell;
 
-use super::{Subcommand, no_check, text};
+use super::{Subcommand, text};
 use crate::cli::emit::Session;
 use crate::cli::{args, io};
 
@@ -23,8 +23,8 @@ To complete `kubectl rmq`, kubectl 1.26 and later runs the file kubectl_complete
   kubectl rmq completion kubectl > ~/.local/bin/kubectl_complete-rmq
   chmod +x ~/.local/bin/kubectl_complete-rmq",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 /// kubectl hands over the words behind the plugin's name and reads choices in the form of cobra.

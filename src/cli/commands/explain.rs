@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, no_check, text, texts};
+use super::{Subcommand, flags, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::{io, pages};
 
@@ -21,8 +21,8 @@ Examples:
   {program} explain brokerIP1
   {program} explain broker.conf haListenPort --version 4.9.7",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 const FILES: [(&str, ConfigFile); 4] = [
@@ -44,7 +44,7 @@ fn grammar(command: Command) -> Command {
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (words, language) = (texts(matches, "word"), io::language());
     let about = match words.as_slice() {
-        [file, key] => about_key(&wanted_files(file)?, key, version(matches)?, language)?,
+        [file, key] => about_key(&[wanted_file(file)?], key, version(matches)?, language)?,
         [word] => match pages::about(word, language) {
             Some(page) => page,
             None => about_key(&FILES, word, version(matches)?, language)?,
@@ -60,14 +60,12 @@ fn version(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
     Version::parse(text).map(Some).ok_or_else(|| wrong().help("write three numbers, such as `5.5.0`").into())
 }
 
-fn wanted_files(name: &str) -> Result<Vec<(&'static str, ConfigFile)>, Diagnostics> {
-    let found: Vec<_> = FILES.iter().copied().filter(|(own, _)| *own == name).collect();
-    if found.is_empty() {
+fn wanted_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
+    FILES.into_iter().find(|(own, _)| *own == name).ok_or_else(|| {
         let names = FILES.map(|(own, _)| format!("`{own}`")).join(", ");
         let message = say!("`{}` is no config file of RocketMQ", name);
-        return Err(Diagnostic::error(code::INVALID_VALUE, message).help(say!("name one of {}", names)).into());
-    }
-    Ok(found)
+        Diagnostic::error(code::INVALID_VALUE, message).help(say!("name one of {}", names)).into()
+    })
 }
 
 /// Returns what the keys of these files do that are spelt so.
@@ -84,8 +82,7 @@ fn about_key(
         let known = table.and_then(|table| table.key(*kind, name));
         let ever = || Table::all().filter_map(|table| table.key(*kind, name)).last();
         if let Some(key) = known.or_else(ever) {
-            let there = known.is_some();
-            out += &described(file, *kind, &key, there.then_some(table).flatten(), language);
+            out += &described(file, *kind, &key, known.and(table), language);
             if kind == &ConfigFile::Broker {
                 break;
             }
@@ -118,16 +115,12 @@ fn described(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, lang
         DefaultValue::Value(text) => text,
         DefaultValue::Computed => language.pick("from the machine", "取自机器"),
     };
-    let versions: Vec<String> = keys::versions_with(kind, key.name)
-        .iter()
-        .map(|range| {
-            let (first, last) = (range.first.map(|it| it.to_string()), range.last.map(|it| it.to_string()));
-            match (first, last) {
-                (None, None) => language.pick("all that are known", "所有已知版本").to_owned(),
-                (first, last) => format!("{} – {}", first.unwrap_or_default(), last.unwrap_or_default()),
-            }
-        })
-        .collect();
+    let end = |version: Option<Version>| version.map(|it| it.to_string()).unwrap_or_default();
+    let versions = keys::versions_with(kind, key.name).into_iter().map(|range| match (range.first, range.last) {
+        (None, None) => language.pick("all that are known", "所有已知版本").to_owned(),
+        (first, last) => format!("{} – {}", end(first), end(last)),
+    });
+    let versions: Vec<String> = versions.collect();
     lines.push(format!("{}: {of}", language.pick("value", "值")));
     if let Some(table) = table {
         lines.push(format!("{} {}: {default}", language.pick("default in", "默认值，版本"), table.version()));

@@ -23,6 +23,7 @@ Run this on each machine, and again whenever the nodes change:
     grammar,
     check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

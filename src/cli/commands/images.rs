@@ -6,7 +6,7 @@ use crate::pipeline;
 use clap::{ArgMatches, Command};
 
 use super::init::answer;
-use super::{Subcommand, flags, inputs, no_check, text};
+use super::{Subcommand, flags, inputs, text};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -20,8 +20,8 @@ Examples:
   {program} images --script nerdctl --to registry.example:5000   to another registry
   {program} images --script ctr --to registry.example:5000 | sh",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

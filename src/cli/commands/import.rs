@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, no_check, paths, text};
+use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::Diagnostics;
@@ -22,8 +22,8 @@ Examples:
   {program} import metadata.json plain_acl.yml --secrets secrets.yaml > old.yaml
   {program} render -f values.yaml -f old.yaml -n mq",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

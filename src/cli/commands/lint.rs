@@ -11,7 +11,7 @@ use crate::source::{Location, SourceId, Span};
 use crate::values::Input;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, no_check, paths, text, texts};
+use super::{Subcommand, flags, inputs, paths, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::io;
 
@@ -29,8 +29,8 @@ Examples:
 
 Exit codes: 0 nothing at or above `--deny` was found, 1 something was, 2 a file cannot be read.",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {
@@ -49,7 +49,7 @@ fn grammar(command: Command) -> Command {
 
 /// Adds what is worth a look below a folder.
 ///
-/// All are checked together, unless two folders describe the same: then each is a cluster for somebody else.
+/// All are checked together, unless two folders describe the same objects: then each folder is checked as a cluster of its own.
 fn add_folder(session: &mut Session, folder: &Path) -> Result<Vec<Linted>, Diagnostics> {
     let mut groups: BTreeMap<PathBuf, Vec<SourceId>> = BTreeMap::new();
     let mut unread = Linted::default();
@@ -98,7 +98,7 @@ fn leave(left: &[(SourceId, Left)], named: &[SourceId], session: &Session, findi
         findings.push(kind.refuse(&session.sources, at));
     }
     let templates = left.iter().filter(|(file, kind)| *kind == Left::Template && !named.contains(file)).count();
-    // Beside what Helm has rendered, they serve to find the values.
+    // No hint is needed when the rendered chart was given too: its findings are then traced to these templates.
     if templates > 0 && !named.iter().any(|file| session.sources.text(*file).contains("# Source: ")) {
         session.hint(&format!(
             "{templates} templates of charts were left alone. Lint what they render: helm template CHART | rmq lint -\n"
@@ -135,7 +135,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         left.iter().filter(|(_, kind)| *kind == Left::Template).map(|(file, _)| *file).collect();
     let mut findings = pipeline::in_charts(&session.sources, &findings, &templates);
     leave(&left, &named_files, session, &mut findings);
-    // Whoever prints findings masks the secrets in these.
+    // The session masks the secrets of its inputs when it prints findings.
     for file in &files {
         session.inputs.push(Input::File(*file));
         session.inputs.extend(pipeline::cluster_documents(&session.sources, *file));

@@ -26,7 +26,7 @@ use clap::{ArgMatches, Command};
 
 use crate::cli::emit::Session;
 
-/// One command.
+/// One command, or a group of commands that share their first word.
 pub(crate) struct Subcommand {
     /// The word that calls it.
     pub(crate) name: &'static str,
@@ -40,67 +40,47 @@ pub(crate) struct Subcommand {
     pub(crate) check: fn(&ArgMatches) -> Option<Sentence>,
     /// Does the work.
     pub(crate) run: fn(&ArgMatches, &mut Session) -> Result<(), Diagnostics>,
+    /// The commands of a group, in the order of the help. A group is never run itself.
+    pub(crate) below: &'static [&'static Self],
 }
 
-/// A command, or commands that share their first word.
-#[derive(Clone, Copy)]
-pub(crate) enum Entry {
-    /// A command.
-    Command(&'static Subcommand),
-    /// Commands behind one word.
-    Group(&'static Group),
-}
+impl Subcommand {
+    /// The defaults: no arguments, no check of them, and no commands below.
+    pub(crate) const PLAIN: Self = Self {
+        name: "",
+        about: "",
+        examples: "",
+        grammar: |command| command,
+        check: |_| None,
+        run: |_, _| Ok(()),
+        below: &[],
+    };
 
-/// Commands that share their first word.
-pub(crate) struct Group {
-    /// The word.
-    pub(crate) name: &'static str,
-    /// What they do, in one line.
-    pub(crate) about: &'static str,
-    /// What stands at the end of the help of the word alone.
-    pub(crate) examples: &'static str,
-    /// The commands, in the order of the help.
-    pub(crate) entries: &'static [Entry],
-}
-
-impl Entry {
-    /// Returns the word that calls it.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Self::Command(command) => command.name,
-            Self::Group(group) => group.name,
-        }
+    /// Returns the command of this group that a word calls.
+    pub(crate) fn find(&self, word: &str) -> Option<&'static Self> {
+        self.below.iter().copied().find(|command| command.name == word)
     }
 }
 
 /// Every command, in the order of the help.
-pub(crate) const ALL: &[Entry] = &[
-    Entry::Command(&init::COMMAND),
-    Entry::Command(&render::COMMAND),
-    Entry::Command(&lint::COMMAND),
-    Entry::Command(&explain::COMMAND),
-    Entry::Command(&post_render::COMMAND),
-    Entry::Group(&coredns::GROUP),
-    Entry::Command(&hosts::COMMAND),
-    Entry::Command(&client::COMMAND),
-    Entry::Command(&addresses::COMMAND),
-    Entry::Command(&survives::COMMAND),
-    Entry::Command(&plan::COMMAND),
-    Entry::Command(&import::COMMAND),
-    Entry::Command(&images::COMMAND),
-    Entry::Command(&schema::COMMAND),
-    Entry::Command(&completion::COMMAND),
-    Entry::Command(&version::COMMAND),
+pub(crate) const ALL: &[&Subcommand] = &[
+    &init::COMMAND,
+    &render::COMMAND,
+    &lint::COMMAND,
+    &explain::COMMAND,
+    &post_render::COMMAND,
+    &coredns::GROUP,
+    &hosts::COMMAND,
+    &client::COMMAND,
+    &addresses::COMMAND,
+    &survives::COMMAND,
+    &plan::COMMAND,
+    &import::COMMAND,
+    &images::COMMAND,
+    &schema::COMMAND,
+    &completion::COMMAND,
+    &version::COMMAND,
 ];
-
-/// Returns the one of these that a word calls.
-pub(crate) fn find(entries: &[Entry], name: &str) -> Option<Entry> {
-    entries.iter().copied().find(|entry| entry.name() == name)
-}
-
-fn no_check(_: &ArgMatches) -> Option<Sentence> {
-    None
-}
 
 fn text<'a>(matches: &'a ArgMatches, name: &str) -> Option<&'a str> {
     matches.get_one::<String>(name).map(String::as_str)

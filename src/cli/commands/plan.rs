@@ -28,6 +28,7 @@ Exit codes: 0 the plan is printed, 1 something at or above `--fail-on` would hap
     grammar,
     check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

@@ -11,7 +11,7 @@ use crate::pipeline::{self, PostRendered};
 use crate::source::SourceId;
 use clap::{Arg, ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, no_check, paths, text};
+use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
@@ -26,8 +26,8 @@ Examples:
   helm install mq ./chart --post-renderer {file} --post-renderer-args post-render  in Helm 3
   helm install mq ./chart --post-renderer rmq-post-renderer     in Helm 4, with the plugin of this name",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 type Done = Report<PostRendered>;

@@ -30,6 +30,7 @@ Examples:
     grammar,
     check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

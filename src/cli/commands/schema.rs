@@ -1,6 +1,6 @@
 //! `rmq schema`: what values may hold, for editors.
 
-use super::{Subcommand, no_check};
+use super::{Subcommand};
 use crate::cli::io;
 use crate::values;
 
@@ -11,7 +11,6 @@ pub(super) const COMMAND: Subcommand = Subcommand {
 Examples:
   {program} schema > rmq.schema.json
   {program} init values.yaml --schema rmq.schema.json    with a line that tells editors to use it",
-    grammar: |command| command,
-    check: no_check,
     run: |_, _| io::write_stdout(&values::schema(io::language())),
+    ..Subcommand::PLAIN
 };

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{ArgMatches, Command};
 
-use super::{Subcommand, flags, inputs, no_check, text, texts};
+use super::{Subcommand, flags, inputs, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::cluster::survival::{Loss, Outcome};
@@ -24,8 +24,8 @@ Examples:
 
 Exit codes: 0 sending goes on and no message is lost, 1 sending stops or messages are lost, 2 the files cannot be read or do not say enough.",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

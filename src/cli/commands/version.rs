@@ -6,7 +6,7 @@ use crate::rocketmq::keys::Table;
 use clap::{ArgMatches, Command};
 use serde::Serialize;
 
-use super::{Subcommand, flags, no_check, text};
+use super::{Subcommand, flags, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 
@@ -15,8 +15,8 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     about: "Print the version of rmq, and the RocketMQ versions that it knows",
     examples: "Examples:\n  {program} version\n  {program} version -o json",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

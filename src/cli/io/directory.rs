@@ -35,11 +35,11 @@ fn write_unless(
     files: &[ManifestFile],
     refuse: impl FnMut(&ManifestFile) -> Result<(), Diagnostics>,
 ) -> Result<(), Diagnostics> {
-    fs::create_dir_all(folder).map_err(|error| unwritable(&folder.display().to_string(), &error))?;
+    fs::create_dir_all(folder).map_err(|error| unwritable(folder, &error))?;
     files.iter().try_for_each(refuse)?;
     part::clear(folder);
     let parts = files.iter().map(|file| {
-        let named = |error| unwritable(&folder.join(&file.name).display().to_string(), &error);
+        let named = |error| unwritable(&folder.join(&file.name), &error);
         Part::write(folder, &file.text).map(|part| (file, part)).map_err(named)
     });
     put(folder, parts.collect::<Result<_, _>>()?)
@@ -93,9 +93,8 @@ fn stale(folder: &Path, files: &[ManifestFile]) -> Vec<String> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let entries = entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_file()));
     let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
-    let others = names.filter(|name| {
-        Path::new(name).extension().is_some_and(|extension| extension == "yaml") && !written.contains(name.as_str())
-    });
+    let is_yaml = |name: &String| Path::new(name).extension().is_some_and(|extension| extension == "yaml");
+    let others = names.filter(is_yaml).filter(|name| !written.contains(name.as_str()));
     let mut stale: Vec<String> = others.filter(|name| is_ours(&folder.join(name))).collect();
     stale.sort_unstable();
     stale

@@ -12,47 +12,41 @@ use crate::machine::place;
 
 /// Refuses a path at which no new file can be made, for callers with much to do before they write it.
 pub(crate) fn expect_free(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
-    let name = path.display().to_string();
     if fs::symlink_metadata(path).is_ok() {
-        return Err(already_there(&name, help));
+        return Err(already_there(path, help));
     }
-    fs::metadata(place::folder_of(path)).map(drop).map_err(|error| unwritable(&name, &error))
+    fs::metadata(place::folder_of(path)).map(drop).map_err(|error| unwritable(path, &error))
 }
 
-fn already_there(name: &str, help: &'static str) -> Diagnostics {
-    refuse(say!("`{}` is already there", name), help)
+fn already_there(path: &Path, help: &str) -> Diagnostics {
+    refuse(say!("`{}` is already there", path.display()), help)
+}
+
+/// Creates a file that must not be there yet. Of two calls at once, one succeeds.
+fn create_new(path: &Path, options: &mut OpenOptions) -> Result<File, Diagnostics> {
+    options.write(true).create_new(true).open(path).map_err(|error| match error.kind() {
+        ErrorKind::AlreadyExists => already_there(path, "give another name"),
+        _ => unwritable(path, &error),
+    })
 }
 
 /// Writes a file that must not be there yet; a failure leaves none.
 pub(crate) fn write_new_file(path: &Path, text: &str) -> Result<(), Diagnostics> {
-    let name = path.display().to_string();
-    let part = aside(path, text).map_err(|error| unwritable(&name, &error))?;
-    // Of two calls at once, one makes the file.
-    match OpenOptions::new().write(true).create_new(true).open(path) {
-        Ok(_) => put(part, path, text).map_err(|error| unwritable(&name, &error)),
-        Err(error) if error.kind() == ErrorKind::AlreadyExists => Err(already_there(&name, "give another name")),
-        Err(error) => Err(unwritable(&name, &error)),
-    }
+    let part = aside(path, text).map_err(|error| unwritable(path, &error))?;
+    create_new(path, &mut OpenOptions::new())?;
+    put(part, path, text).map_err(|error| unwritable(path, &error))
 }
 
 /// Writes a new file that nobody else may read; a failure leaves none.
 pub(crate) fn write_secret_file(path: &Path, text: &str) -> Result<(), Diagnostics> {
     let mut options = OpenOptions::new();
-    options.write(true).create_new(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let written = options.open(path).and_then(|mut file| {
-        file.write_all(text.as_bytes()).inspect_err(|_| {
-            // The first error is the one to tell.
-            let _ = fs::remove_file(path);
-        })
-    });
-    match written {
-        Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-            Err(already_there(&path.display().to_string(), "give another name"))
-        }
-        done => done.map_err(|error| unwritable(&path.display().to_string(), &error)),
-    }
+    create_new(path, &mut options)?.write_all(text.as_bytes()).map_err(|error| {
+        // The first error is the one to tell.
+        let _ = fs::remove_file(path);
+        unwritable(path, &error)
+    })
 }
 
 /// Writes a file, in place of one that is there; a full disk leaves the old one.
@@ -66,7 +60,7 @@ pub(crate) fn overwrite_file(path: &Path, text: &str) -> Result<(), Diagnostics>
             Err(_) => write_through(path, text),
         },
     };
-    written.map_err(|error| unwritable(&path.display().to_string(), &error))
+    written.map_err(|error| unwritable(path, &error))
 }
 
 fn aside<'a>(path: &Path, text: &'a str) -> io::Result<Part<'a>> {

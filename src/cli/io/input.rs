@@ -88,7 +88,7 @@ fn file(path: &Path, expected: &Expected) -> Result<(String, Vec<u8>), Diagnosti
 
 /// Reads an input of about this size, up to the limit and one byte: a pipe and a device have no size to look at.
 fn limited(name: String, input: impl Read, size: u64, expected: &Expected) -> Result<(String, Vec<u8>), Diagnostics> {
-    // One more than there are: else room is made for twice as many, only to see the end.
+    // With one spare byte, `read_to_end` finds the end without doubling the buffer.
     let mut bytes = Vec::with_capacity(usize::try_from(size.min(expected.limit) + 1).unwrap_or(0));
     input.take(expected.limit + 1).read_to_end(&mut bytes).map_err(|error| unreadable(&name, &error))?;
     if bytes.len() as u64 > expected.limit {

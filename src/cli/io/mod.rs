@@ -126,7 +126,7 @@ fn write_all<'a>(pieces: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), 
     let mut stdout = BufWriter::with_capacity(CHUNK, io::stdout().lock());
     let written = pieces.into_iter().try_for_each(|piece| stdout.write_all(&piece));
     match written.and_then(|()| stdout.flush()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable("<stdout>", &error)),
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable(Path::new("<stdout>"), &error)),
         _ => Ok(()),
     }
 }
@@ -136,7 +136,8 @@ pub(crate) fn write_stderr(text: &str) {
     let _ = io::stderr().lock().write_all(text.as_bytes());
 }
 
-fn unwritable(name: &str, error: &io::Error) -> Diagnostics {
+fn unwritable(path: &Path, error: &io::Error) -> Diagnostics {
+    let name = &path.display().to_string();
     if let Some(sealed) = sealed_file(name) {
         return refuse(say!("cannot write `{}`: {}", name, sealed.reason), sealed.write);
     }

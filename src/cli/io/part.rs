@@ -49,7 +49,7 @@ impl Drop for Part<'_> {
     }
 }
 
-/// Removes what runs have left that were killed. Those that still run write it again.
+/// Removes the temporary files that killed runs have left. A run that is still going writes its file again.
 pub(super) fn clear(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         if entry.file_name().to_str().is_some_and(place::is_part) {

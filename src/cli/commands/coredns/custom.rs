@@ -6,7 +6,7 @@ use crate::coredns::remarks::AFTERWARDS;
 use crate::diagnostic::Diagnostics;
 use clap::{ArgMatches, Command};
 
-use super::super::{Subcommand, flags, inputs, no_check, text};
+use super::super::{Subcommand, flags, inputs, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 
@@ -18,8 +18,8 @@ Examples:
   {program} custom --distribution k3s -f values.yaml -n mq | kubectl apply --server-side --field-manager=rmq -f -
   {program} custom --distribution kubespray --nodelocaldns -f values.yaml -n mq",
     grammar,
-    check: no_check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

@@ -2,7 +2,7 @@
 
 use clap::{ArgMatches, Command, value_parser};
 
-use super::super::{Subcommand, flags, inputs, no_check};
+use super::super::{Subcommand, flags, inputs};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::coredns::remarks::AFTERWARDS;
@@ -18,8 +18,8 @@ Examples:
   {program} hosts -f values.yaml -n mq
   {program} hosts -f values.yaml --set external.domain=mq.example.com",
     grammar: inputs::grammar,
-    check: no_check,
     run: |matches, session| print(matches, session, Strategy::Hosts, PORT),
+    ..Subcommand::PLAIN
 };
 
 pub(super) const ZONE: Subcommand = Subcommand {
@@ -30,8 +30,8 @@ Examples:
   {program} zone -f values.yaml -n mq
   {program} zone -f values.yaml --port 5353",
     grammar: with_port,
-    check: no_check,
     run: |matches, session| print(matches, session, Strategy::Zone, *matches.get_one("port").unwrap_or(&PORT)),
+    ..Subcommand::PLAIN
 };
 
 pub(super) const REWRITE: Subcommand = Subcommand {
@@ -41,8 +41,8 @@ pub(super) const REWRITE: Subcommand = Subcommand {
 Examples:
   {program} rewrite -f values.yaml -n mq",
     grammar: inputs::grammar,
-    check: no_check,
     run: |matches, session| print(matches, session, Strategy::Rewrite, PORT),
+    ..Subcommand::PLAIN
 };
 
 fn with_port(command: Command) -> Command {

@@ -27,6 +27,7 @@ Examples:
     grammar,
     check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {

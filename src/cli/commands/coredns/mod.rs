@@ -6,10 +6,10 @@ mod merge;
 
 use clap::Arg;
 
-use super::{Entry, Group, flags};
+use super::{Subcommand, flags};
 use crate::coredns::Strategy;
 
-pub(super) const GROUP: Group = Group {
+pub(super) const GROUP: Subcommand = Subcommand {
     name: "coredns",
     about: "Print what CoreDNS needs to resolve the broker names",
     examples: "\
@@ -19,13 +19,8 @@ Examples:
   {program} coredns rewrite -f values.yaml                  names point to Services: no addresses to maintain
   {program} coredns custom --distribution k3s -f values.yaml    the way that k3s provides
   {program} coredns merge -f values.yaml Corefile --diff    what would change in your Corefile",
-    entries: &[
-        Entry::Command(&lines::HOSTS),
-        Entry::Command(&lines::ZONE),
-        Entry::Command(&lines::REWRITE),
-        Entry::Command(&custom::COMMAND),
-        Entry::Command(&merge::COMMAND),
-    ],
+    below: &[&lines::HOSTS, &lines::ZONE, &lines::REWRITE, &custom::COMMAND, &merge::COMMAND],
+    ..Subcommand::PLAIN
 };
 
 /// Returns `--strategy`.

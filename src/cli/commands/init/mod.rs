@@ -33,6 +33,7 @@ Examples:
     grammar,
     check,
     run,
+    ..Subcommand::PLAIN
 };
 
 fn grammar(command: Command) -> Command {
