@@ -38,7 +38,7 @@ fn node_port_range(cluster: &Cluster) -> Option<Step> {
     checks::needs_other_range(cluster).then(|| before(about, &[], flag))
 }
 
-/// The Secrets below lie in it.
+/// The namespace comes first, because the Secrets are made in it.
 fn namespace(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
     let about = Said("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");

@@ -3,24 +3,17 @@
 //! The steps stand once: the page shows them for a tool, and a terminal gets them as text.
 
 mod after;
-mod argocd;
 mod before;
-mod helm3;
-mod helm4;
-mod kubectl;
 mod terminal;
+mod tools;
 
 use serde::Serialize;
 
-use crate::cluster::{Cluster, Release};
-use crate::render::shell_word;
+use crate::cluster::Cluster;
 use crate::settings::{Language, Said};
 use crate::words::words;
 
 pub use terminal::{Typed, next_steps};
-
-/// The chart as a release has it, and as the page offers it.
-const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
 /// A way to bring a cluster to Kubernetes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -75,10 +68,10 @@ pub struct Machine {
 pub fn ways(cluster: &Cluster) -> Vec<Way> {
     let release = &cluster.release;
     let ways = [
-        ("kubectl", "kubectl", kubectl::steps(cluster)),
-        ("helm3", "Helm 3", helm3::steps(release)),
-        ("helm4", "Helm 4", helm4::steps(release)),
-        ("argocd", "Argo CD", argocd::steps(release)),
+        ("kubectl", "kubectl", tools::kubectl(cluster)),
+        ("helm3", "Helm 3", tools::helm3(release)),
+        ("helm4", "Helm 4", tools::helm4(release)),
+        ("argocd", "Argo CD", tools::argocd(release)),
     ];
     let way = |(word, title, own): (&'static str, &'static str, Vec<Step>)| {
         let mut steps = before::steps(cluster);
@@ -98,19 +91,4 @@ fn step(phase: Phase, about: Said, given: &[&str], text: impl Into<String>) -> S
         text: text.into(),
         machines: Vec::new(),
     }
-}
-
-/// Returns what installs a release of the chart, or brings it up to date.
-fn upgrade(release: &Release, post_renderer: &str) -> String {
-    format!(
-        "helm upgrade --install {name} ./{CHART} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
-        name = shell_word(&release.name),
-        namespace = shell_word(&release.namespace)
-    )
-}
-
-/// Returns the step that tries a release out.
-fn test(release: &Release) -> Step {
-    let text = format!("helm test {} -n {}", shell_word(&release.name), shell_word(&release.namespace));
-    step(Phase::Try, after::MESSAGE, &[], text)
 }
