@@ -66,7 +66,8 @@ impl Markers {
     pub fn put(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
         let line_end = line_end(text);
         let ours = self.around(lines, "", line_end);
-        let (before, after) = self.halves(text)?;
+        let old = self.range(text)?.unwrap_or(text.len()..text.len());
+        let (before, after) = (text.get(..old.start).unwrap_or(text), text.get(old.end..).unwrap_or(""));
         let is_open = !before.is_empty() && !before.ends_with('\n');
         // A text without a line end at its end stays one, so that the lines can be taken out again.
         let keeps_open = is_open || (after.is_empty() && !text.is_empty() && !text.ends_with('\n'));
@@ -80,18 +81,15 @@ impl Markers {
     ///
     /// The bytes of a marker that somebody has moved, doubled or left alone.
     pub fn take_out(&self, text: &str) -> Result<String, Range<usize>> {
-        let (before, after) = self.halves(text)?;
-        let was_open = after.is_empty() && !text.ends_with('\n');
-        let before = if was_open { without_line_end(before) } else { before };
-        Ok([before, after].concat())
+        Ok(without(text, self.range(text)?.map(|ours| with_line_end(text, ours))))
     }
 
-    /// Returns what stands before and behind the stretch; without one, the whole text stands before it.
-    fn halves<'a>(&self, text: &'a str) -> Result<(&'a str, &'a str), Range<usize>> {
+    /// Returns the bytes of the stretch, if there is one; as an error, those of a broken marker.
+    pub(crate) fn range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
         match self.find(text) {
             Stretch::Broken(marker) => Err(marker),
-            Stretch::At(ours) => Ok((text.get(..ours.start).unwrap_or(text), text.get(ours.end..).unwrap_or(""))),
-            Stretch::Nowhere => Ok((text, "")),
+            Stretch::At(ours) => Ok(Some(ours)),
+            Stretch::Nowhere => Ok(None),
         }
     }
 
@@ -119,9 +117,21 @@ impl Markers {
     }
 }
 
-fn without_line_end(text: &str) -> &str {
-    let text = text.strip_suffix('\n').unwrap_or(text);
-    text.strip_suffix('\r').unwrap_or(text)
+/// Returns a text without these bytes.
+pub(crate) fn without(text: &str, ours: Option<Range<usize>>) -> String {
+    let mut rest = text.to_owned();
+    rest.replace_range(ours.unwrap_or(0..0), "");
+    rest
+}
+
+/// Adds the line break before our lines to them, if they end a text that has no final line break: `rmq` added that one too.
+pub(crate) fn with_line_end(text: &str, lines: Range<usize>) -> Range<usize> {
+    if lines.end < text.len() || text.ends_with('\n') {
+        return lines;
+    }
+    let before = text.get(..lines.start).unwrap_or_default();
+    let kept = before.strip_suffix('\n').map_or(before, |kept| kept.strip_suffix('\r').unwrap_or(kept));
+    kept.len()..lines.end
 }
 
 /// Returns each line with the bytes that it takes, line end included.

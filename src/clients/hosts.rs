@@ -83,11 +83,7 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
     let records = addressed(cluster)?;
     let text = readable(sources, file)?;
     let markers = Markers::of(&cluster.release);
-    let ours = match markers.find(text) {
-        Stretch::Broken(marker) => return Err(broken_marker(file, &marker, &markers)),
-        Stretch::At(range) => range,
-        Stretch::Nowhere => 0..0,
-    };
+    let ours = markers.range(text).map_err(|marker| broken_marker(file, &marker, &markers))?.unwrap_or(0..0);
     let others = marked::lines(text).filter(|(_, bytes)| !ours.contains(&bytes.start));
     let conflicts: Diagnostics =
         others.filter_map(|(line, bytes)| conflict(&records, line, bytes.start, file)).collect();

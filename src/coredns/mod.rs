@@ -6,7 +6,6 @@
 pub mod corefile;
 pub mod distribution;
 pub mod merge;
-mod node_local;
 pub mod plugins;
 mod record;
 pub mod remarks;
@@ -47,7 +46,7 @@ impl Strategy {
 /// The port on which CoreDNS answers Pods, unless a distribution has chosen another one.
 pub const PORT: u16 = 53;
 
-/// Returns what says whose names these are.
+/// Returns the comment that says which cluster the names belong to.
 fn title(release: &Release, language: Language) -> String {
     let title = Said("rmq: names of the RocketMQ cluster {}/{}", "rmq：RocketMQ 集群 {}/{} 的域名");
     title.with(language, &[&release.namespace, &release.name])

@@ -13,7 +13,7 @@ const PUBLIC: [&str; 24] = [
 /// Returns findings on the names of a cluster, for a command that makes the cluster DNS answer them.
 pub fn remarks(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &cluster.external.domain;
-    let found = if domain.is_empty() { vec![single_label(cluster)] } else { of_domain(cluster, strategy) };
+    let found = if domain.is_empty() { Some(single_label(cluster)) } else { of_domain(cluster, strategy) };
     found.into_iter().collect()
 }
 
@@ -45,18 +45,18 @@ pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
-fn of_domain(cluster: &Access, strategy: Strategy) -> Vec<Diagnostic> {
+fn of_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
     let (domain, services) = (&cluster.external.domain, cluster.cluster_domain.as_str());
     if lies_in(domain, services) {
         let message =
             say!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, services);
         let help = "choose a domain outside of it; Services have their names without anybody's help";
-        return vec![domain.error(code::SERVICES_SHADOWED, message).help(help)];
+        return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     if strategy == Strategy::Zone && lies_in(services, domain) {
         let message = say!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, services);
         let help = "choose a longer domain, or another strategy";
-        return vec![domain.error(code::SERVICES_SHADOWED, message).help(help)];
+        return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     let last = domain.rsplit('.').next().unwrap_or_default();
     if last.eq_ignore_ascii_case("local") {
@@ -66,7 +66,7 @@ fn of_domain(cluster: &Access, strategy: Strategy) -> Vec<Diagnostic> {
         );
         let help =
             "Pods of Alpine and of most images do not, macOS and desktops do; `.internal` is free for private names";
-        return vec![domain.warning(code::FOREIGN_DOMAIN, message).help(help)];
+        return Some(domain.warning(code::FOREIGN_DOMAIN, message).help(help));
     }
     if PUBLIC.iter().any(|public| domain.eq_ignore_ascii_case(public)) {
         let message = say!(
@@ -74,9 +74,9 @@ fn of_domain(cluster: &Access, strategy: Strategy) -> Vec<Diagnostic> {
             **domain
         );
         let help = "choose a domain of your own, as `mq.example.com`";
-        return vec![domain.warning(code::FOREIGN_DOMAIN, message).help(help)];
+        return Some(domain.warning(code::FOREIGN_DOMAIN, message).help(help));
     }
-    Vec::new()
+    None
 }
 
 /// Returns true for a domain that is another one, or below it.

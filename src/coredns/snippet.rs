@@ -50,12 +50,8 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
     let mut lines = hosts(&entries);
     if strategy == Strategy::Zone {
         // Other names in the domain go to the resolver of the node, as they do without this block.
-        let before = ["errors", "cache 30"].map(str::to_owned).into_iter();
-        lines = server_block(
-            cluster,
-            port,
-            before.chain(lines).chain(["forward . /etc/resolv.conf".to_owned()]).collect(),
-        )?;
+        let inside = ["errors", "cache 30"].map(str::to_owned).into_iter().chain(lines);
+        lines = server_block(cluster, port, inside.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
     }
     Ok(Snippet { lines, entries })
 }
@@ -82,8 +78,16 @@ fn hosts(entries: &[String]) -> Vec<String> {
     block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
 }
 
+/// Returns the server block that makes `NodeLocal` `DNSCache` ask CoreDNS, at one of `servers`, for the names.
+pub(super) fn forwarding(cluster: &Access, port: u16, bind: &str, servers: &str) -> Result<Vec<String>, Diagnostics> {
+    let bind = Some(bind).filter(|bind| !bind.is_empty()).map(|bind| format!("bind {bind}"));
+    let before = ["errors", "cache 30", "reload"].map(str::to_owned);
+    let after = [format!("forward . {servers} {{"), "    force_tcp".to_owned(), "}".to_owned()];
+    server_block(cluster, port, before.into_iter().chain(bind).chain(after).collect())
+}
+
 /// Returns a server block for the domain of the names. Without a domain, each name is a zone, on a line of its own.
-pub(super) fn server_block(cluster: &Access, port: u16, inside: Vec<String>) -> Result<Vec<String>, Diagnostics> {
+fn server_block(cluster: &Access, port: u16, inside: Vec<String>) -> Result<Vec<String>, Diagnostics> {
     let keys: Vec<String> = zones(cluster)?.iter().map(|zone| format!("{zone}:{port}")).collect();
     Ok(block(&keys.join(",\n"), inside))
 }

@@ -35,7 +35,7 @@ pub struct Language {
 enum Protocol {
     /// Remoting, to name servers and brokers, or to proxies.
     Remoting,
-    /// Remoting without the names of brokers in it, which proxies need.
+    /// Remoting whose requests lack the broker name, so that it does not work through proxies.
     OldRemoting,
     /// gRPC, to proxies.
     Grpc,

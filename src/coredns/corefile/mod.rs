@@ -83,6 +83,11 @@ impl Corefile {
 }
 
 impl Directive {
+    /// Returns the place of its name.
+    pub(super) fn span(&self) -> Span {
+        self.tokens.first().map_or(Span::new(0, 0), |token| token.span)
+    }
+
     /// Returns true when a plugin can have such a name.
     pub fn is_plugin(&self) -> bool {
         let is_usual = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');

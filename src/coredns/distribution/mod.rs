@@ -8,7 +8,6 @@
 
 mod ack;
 mod custom;
-mod eks;
 mod kubekey;
 mod kubespray;
 mod node_local;
@@ -60,7 +59,7 @@ pub const ALL: [&Distribution; 10] = [
     &ack::DISTRIBUTION,
     &stock::TKE,
     &custom::AKS,
-    &eks::DISTRIBUTION,
+    &stock::EKS,
 ];
 
 /// What is to be printed.

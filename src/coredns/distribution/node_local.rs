@@ -2,8 +2,8 @@
 
 use super::{NodeLocal, Order, stock};
 use crate::cluster::reach::Access;
-use crate::coredns::snippet::zones;
-use crate::coredns::{PORT, node_local};
+use crate::coredns::snippet::{forwarding, zones};
+use crate::coredns::PORT;
 use crate::diagnostic::Diagnostics;
 use crate::settings::Said;
 use crate::yaml::{Value, list, mapping};
@@ -24,15 +24,14 @@ const PUT: Said = Said(
 impl Order<'_> {
     /// Returns comments on the `NodeLocal` `DNSCache` that the manifest of Kubernetes installs, if there is one.
     pub(super) fn node_local(&self) -> Result<Vec<String>, Diagnostics> {
-        match self.node_local {
-            _ if !self.has_node_local => Ok(Vec::new()),
-            NodeLocal::AsksCoreDns(source) => Ok(vec![String::new(), self.say(NOTHING, &[source.text(self.language)])]),
-            NodeLocal::Bypasses | NodeLocal::AnswersHosts => self.node_local_block(),
+        if !self.has_node_local {
+            return Ok(Vec::new());
         }
-    }
-
-    fn node_local_block(&self) -> Result<Vec<String>, Diagnostics> {
-        let lines = node_local::lines(self.cluster, PORT, node_local::LOCAL, node_local::CORE_DNS)?;
+        if let NodeLocal::AsksCoreDns(source) = self.node_local {
+            return Ok(vec![String::new(), self.say(NOTHING, &[source.text(self.language)])]);
+        }
+        // NodeLocal DNSCache replaces these words by the addresses that it listens on, and by that of CoreDNS.
+        let lines = forwarding(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
         let mut comments = vec![String::new(), self.say(ASK, &[&self.cluster.cluster_domain])];
         comments.extend(stock::edit(self, "node-local-dns", " --nodelocaldns"));
         comments.push(self.say(PUT, &[]));

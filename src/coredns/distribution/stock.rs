@@ -2,11 +2,12 @@
 
 use super::object::{config_map, document};
 use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
-use crate::coredns::Strategy;
+use crate::coredns::{Strategy, commented};
 use crate::coredns::merge::{Job, Places, merge};
 use crate::diagnostic::Diagnostics;
 use crate::settings::Said;
 use crate::source::Sources;
+use crate::yaml::{Node, Value, mapping, write};
 
 /// kubeadm: its Corefile imports nothing.
 pub(super) const KUBEADM: Distribution = Distribution {
@@ -32,6 +33,16 @@ pub(super) const TKE: Distribution = Distribution {
         "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
     print: |order| print(order, TKE_COREFILE),
+};
+
+/// Amazon EKS: the add-on `coredns` has a configuration, in which the Corefile is one text.
+pub(super) const EKS: Distribution = Distribution {
+    word: "eks",
+    title: "EKS",
+    best: Strategy::Hosts,
+    unfit: &[],
+    node_local: NodeLocal::Bypasses,
+    print: print_add_on,
 };
 
 /// What kubeadm 1.33 installs.
@@ -86,11 +97,32 @@ const TKE_COREFILE: &str = "\
 }
 ";
 
+/// What the add-on of EKS installs.
+const EKS_COREFILE: &str = "\
+.:53 {
+    errors
+    health {
+        lameduck 5s
+    }
+    ready
+    kubernetes CLUSTER_DOMAIN in-addr.arpa ip6.arpa {
+        pods insecure
+        fallthrough in-addr.arpa ip6.arpa
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf
+    cache 30
+    loop
+    reload
+    loadbalance
+}
+";
+
 /// The place of the cluster domain in a Corefile above.
 const DOMAIN: &str = "CLUSTER_DOMAIN";
 
 /// Returns a Corefile with the names in it, as `rmq coredns merge` would leave it.
-pub(super) fn corefile(order: &Order<'_>, stock: &str) -> Result<String, Diagnostics> {
+fn corefile(order: &Order<'_>, stock: &str) -> Result<String, Diagnostics> {
     let stock = stock.replace(DOMAIN, &order.cluster.cluster_domain);
     let places = Places::whole(Sources::new().add(order.name, stock.as_str()));
     let merged = merge(order.cluster, &stock, &places, Job::Put(order.strategy), None);
@@ -129,4 +161,26 @@ pub(super) fn edit(order: &Order<'_>, config_map: &str, option: &str) -> [String
         format!("  kubectl -n kube-system get configmap {config_map} -o yaml |"),
         format!("    rmq coredns merge {}{strategy} - | kubectl replace -f -", order.arguments()),
     ]
+}
+
+const ADD_ON: Said = Said(
+    "Apply, where CLUSTER is the EKS cluster:\n  \
+     aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
+     The configuration replaces the one that is there: aws eks describe-addon shows it as configurationValues.\n\
+     Without the add-on, or to keep edits of the ConfigMap (--resolve-conflicts PRESERVE):",
+    "部署（CLUSTER 是 EKS 集群的名称）：\n  \
+     aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
+     它会替换现有的配置；aws eks describe-addon 在 configurationValues 中显示现有的配置。\n\
+     没有使用该插件，或要保留对 ConfigMap 的修改（--resolve-conflicts PRESERVE）时：",
+);
+
+/// JSON has no comments, so they go beside it.
+fn print_add_on(order: &Order<'_>) -> Result<Printed, Diagnostics> {
+    let corefile = corefile(order, EKS_COREFILE)?;
+    let place = Said("the {} add-on coredns", "{} 插件（add-on）coredns");
+    let mut comments = vec![order.heading(place), order.say(ADD_ON, &[])];
+    comments.extend(edit(order, "coredns", ""));
+    comments.extend(order.node_local()?);
+    let configuration = Node::generated(mapping([("corefile", Value::from(corefile))]));
+    Ok(Printed { text: write::flow(&configuration) + "\n", beside: commented(&comments) })
 }

@@ -25,7 +25,7 @@ pub(super) struct Entry<'a> {
     rest: Vec<&'a Token>,
 }
 
-/// What the plugin does not read as it looks: a message, and the way out.
+/// A layout that the plugin reads differently than a person would: a message, and the way out.
 pub(super) type Oddity = (&'static str, &'static str);
 
 pub(super) const BRACE: Oddity = (

@@ -3,7 +3,7 @@
 use super::proof::Wanted;
 use super::{Base, Plan, Strategy, stretch};
 use crate::coredns::corefile::{Corefile, Directive, ImportPlace, Key, ServerBlock, Zone};
-use crate::coredns::{PORT, node_local};
+use crate::coredns::snippet::{forwarding, snippet};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
 /// Plans `rewrite` lines, before those that are there: the first rule that fits ends the search.
@@ -14,7 +14,7 @@ pub(super) fn rewrite<'a>(base: &Base<'a>) -> Result<Plan<'a>, Diagnostics> {
         let help = "use `--strategy hosts`, or give the Corefile of the CoreDNS that answers for the Services";
         return Err(base.places.error(base.target.span(), code::STRATEGY_UNFIT, message, help));
     }
-    let lines = base.snippet(Strategy::Rewrite)?.lines;
+    let lines = snippet(base.cluster, Strategy::Rewrite, base.port())?.lines;
     let first = base.target.block.directives_of("rewrite").filter_map(|directive| directive.tokens.first());
     let own = first.filter(|token| !token.is_imported).map(|token| token.span.range().start).next();
     let (at, indent) = match own.and_then(|start| Some((start, stretch::indent(base.text, start)?))) {
@@ -27,7 +27,12 @@ pub(super) fn rewrite<'a>(base: &Base<'a>) -> Result<Plan<'a>, Diagnostics> {
 
 /// Plans a server block that answers the names.
 pub(super) fn zone<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Plan<'a>, Diagnostics> {
-    let lines = with_bind(base, base.snippet(Strategy::Zone)?.lines);
+    let (mut lines, bind) = (snippet(base.cluster, Strategy::Zone, base.port())?.lines, bind(base));
+    if !bind.is_empty()
+        && let Some(open) = lines.iter().position(|line| line.ends_with('{'))
+    {
+        lines.insert(open + 1, format!("    bind {bind}"));
+    }
     server_block(base, &lines, found)
 }
 
@@ -47,9 +52,7 @@ pub(super) fn forward<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Pl
         let help = "give its ConfigMap, often node-local-dns or nodelocaldns";
         return Err(base.places.error(base.target.span(), code::STRATEGY_UNFIT, message, help));
     }
-    let bind: Vec<String> = base.target.block.directives_of("bind").flat_map(arguments).collect();
-    let port = base.target.port.parse().unwrap_or(PORT);
-    let lines = node_local::lines(base.cluster, port, &bind.join(" "), &servers.join(" "))?;
+    let lines = forwarding(base.cluster, base.port(), &bind(base), &servers.join(" "))?;
     server_block(base, &lines, found)
 }
 
@@ -87,16 +90,9 @@ fn refuse_same(base: &Base<'_>, own: &[&Key]) -> Result<(), Diagnostics> {
     Err(base.places.error(same.token.span, code::STRATEGY_UNFIT, message, help))
 }
 
-/// Listens where the server block listens that answers everything else.
-fn with_bind(base: &Base<'_>, mut lines: Vec<String>) -> Vec<String> {
-    let bind: Vec<String> = base.target.block.directives_of("bind").flat_map(arguments).collect();
-    let open = lines.iter().position(|line| line.ends_with('{'));
-    if !bind.is_empty()
-        && let Some(open) = open
-    {
-        lines.insert(open + 1, format!("    bind {}", bind.join(" ")));
-    }
-    lines
+/// Returns where the server block listens that answers everything else; a new one must listen there too.
+fn bind(base: &Base<'_>) -> String {
+    base.target.block.directives_of("bind").flat_map(arguments).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the words behind the name of a directive, up to its block.

@@ -5,6 +5,7 @@ use super::proof::Wanted;
 use super::stretch::{self, OWN_END, OWN_HOSTS};
 use super::{Base, Plan, Strategy, into_block, qualified, shadow, shown};
 use crate::coredns::corefile::{Directive, ImportPlace, Zone};
+use crate::coredns::snippet;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::source::Span;
 
@@ -13,7 +14,7 @@ const DEFAULT_FILE: &str = "/etc/hosts";
 const OTHER_WAYS: &str = "use `--strategy zone` or `--strategy rewrite`";
 
 pub(super) fn plan<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Plan<'a>, Diagnostics> {
-    let lines = base.snippet(Strategy::Hosts)?.entries;
+    let lines = snippet(base.cluster, Strategy::Hosts, base.port())?.entries;
     found.extend(shadow::look(base.target.block, base.places, base.records));
     let wanted = Wanted::Hosts(base.target.number, base.records);
     let mut all = base.target.block.directives_of("hosts");
@@ -46,7 +47,7 @@ fn own_block(base: &Base<'_>, lines: &[String], indent: &str) -> String {
 
 /// Returns where in a `hosts` block lines go, with their indentation.
 fn place(base: &Base<'_>, directive: &Directive, found: &mut Diagnostics) -> Result<(usize, String), Diagnostics> {
-    let start = directive.tokens.first().map_or(Span::new(0, 0), |token| token.span);
+    let start = directive.span();
     if directive.tokens.iter().any(|token| token.is_imported) {
         let message = "the `hosts` of this server block stands in a snippet, which others may import too";
         return Err(base.places.error(start, code::HOSTS_UNFIT, message, "move it into the server block"));
@@ -116,8 +117,8 @@ fn refuse_imports(base: &Base<'_>) -> Result<(), Diagnostics> {
 
 fn refuse_import_inside(base: &Base<'_>, start: Span) -> Result<(), Diagnostics> {
     let place = ImportPlace::Directive(base.target.number);
-    let next = base.target.block.directives.iter().filter_map(|directive| directive.tokens.first());
-    let end = next.map(|token| token.span.start).filter(|next| *next > start.start).min().unwrap_or(u32::MAX);
+    let next = base.target.block.directives.iter().map(|directive| directive.span().start);
+    let end = next.filter(|next| *next > start.start).min().unwrap_or(u32::MAX);
     let is_inside = |span: Span| span.start > start.start && span.start < end;
     let inside = base.corefile.imports.iter().find(|import| import.place == place && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };
@@ -130,8 +131,7 @@ fn odd(base: &Base<'_>, span: Span, (message, help): Oddity) -> Diagnostics {
 }
 
 fn twice(base: &Base<'_>, first: &Directive, second: &Directive) -> Diagnostics {
-    let span = |directive: &Directive| directive.tokens.first().map_or(Span::new(0, 0), |token| token.span);
     let message = "`hosts` stands twice in this server block: CoreDNS does not start with it";
     let error = Diagnostic::error(code::HOSTS_UNFIT, message).help("make one block of the two");
-    base.places.label(span(first), "the first one", base.places.at(span(second), error)).into()
+    base.places.label(first.span(), "the first one", base.places.at(second.span(), error)).into()
 }

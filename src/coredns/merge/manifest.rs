@@ -80,11 +80,9 @@ fn is_manifest(source: SourceId, given: &str) -> bool {
 }
 
 fn chosen(mut holders: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostics> {
-    if holders.len() > 1 {
-        let is_usual = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
-        if holders.iter().filter(|(identity, _)| is_usual(identity)).count() == 1 {
-            holders.retain(|(identity, _)| is_usual(identity));
-        }
+    let is_usual = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
+    if holders.iter().filter(|(identity, _)| is_usual(identity)).count() == 1 {
+        holders.retain(|(identity, _)| is_usual(identity));
     }
     let names: Vec<String> = holders.iter().map(|(identity, _)| identity.to_string()).collect();
     let message = say!("there are {} Corefiles: {}", names.len(), absent::list(&names));

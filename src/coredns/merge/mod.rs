@@ -22,7 +22,7 @@ pub use manifest::{Live, live};
 pub use places::Places;
 
 use super::corefile::{Corefile, Fault, ServerBlock, Token, qualified as with_dot};
-use super::{PORT, Record, Snippet, Strategy, plugins, records, snippet};
+use super::{PORT, Record, Strategy, plugins, records};
 use crate::cluster::reach::Access;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, say};
 use crate::marked::{self, Markers};
@@ -82,7 +82,7 @@ fn merged(
     read(text, places)?;
     let markers = Markers::of(&cluster.release);
     let old = stretch::find(text, &markers).map_err(|span| broken(places, span))?;
-    let without = stretch::without(text, old.clone());
+    let without = marked::without(text, old.clone());
     let places = &places.without(old.clone());
     if job == Job::Remove {
         if old.is_none() {
@@ -132,9 +132,9 @@ struct Base<'a> {
 }
 
 impl Base<'_> {
-    /// Returns the lines of a strategy, with the port of the server block that answers the names.
-    fn snippet(&self, strategy: Strategy) -> Result<Snippet, Diagnostics> {
-        snippet(self.cluster, strategy, self.target.port.parse().unwrap_or(PORT))
+    /// Returns the port of the server block that answers the names.
+    fn port(&self) -> u16 {
+        self.target.port.parse().unwrap_or(PORT)
     }
 }
 
@@ -155,7 +155,7 @@ impl Plan<'_> {
 
     fn is_sound(&self, base: &Base<'_>, text: &str, ours: &Range<usize>) -> bool {
         let can_be_taken_out = || {
-            stretch::find(text, base.markers).is_ok_and(|old| old.is_some() && stretch::without(text, old) == base.text)
+            stretch::find(text, base.markers).is_ok_and(|old| old.is_some() && marked::without(text, old) == base.text)
         };
         proof::holds(base.corefile, text, ours, &self.wanted) && can_be_taken_out()
     }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, say};
 use crate::source::{Location, SourceId, Span};
 
-/// The way from a Corefile to the text that it came in.
+/// Maps offsets in a Corefile to offsets in the text that it came in, such as a ConfigMap.
 #[derive(Clone, Debug)]
 pub struct Places {
     source: SourceId,
@@ -40,7 +40,7 @@ impl Places {
         Self { source, form, gap: 0..0 }
     }
 
-    /// Returns true when the lines of the Corefile are none of the text.
+    /// Returns true when the Corefile is a quoted string, so that its lines are not lines of the text.
     pub(super) fn is_quoted(&self) -> bool {
         matches!(self.form, Form::Quoted(..))
     }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::marked::{Markers, Stretch};
+use crate::marked::{Markers, with_line_end};
 use crate::source::Span;
 
 /// The first line of a `hosts` block that `rmq` made; it goes when the last marked lines in it go.
@@ -20,21 +20,8 @@ const END: &str = "# END rmq ";
 ///
 /// The place of a marker without its partner.
 pub(super) fn find(text: &str, markers: &Markers) -> Result<Option<Range<usize>>, Span> {
-    match markers.find(text) {
-        Stretch::Nowhere => Ok(None),
-        Stretch::Broken(range) => Err(Span::new(range.start, range.end)),
-        Stretch::At(range) => {
-            let range = own_hosts(text, &range).unwrap_or(range);
-            Ok(Some(with_line_end(text, range)))
-        }
-    }
-}
-
-/// Returns a text without the bytes that [`find`] has found.
-pub(super) fn without(text: &str, ours: Option<Range<usize>>) -> String {
-    let mut rest = text.to_owned();
-    rest.replace_range(ours.unwrap_or(0..0), "");
-    rest
+    let ours = markers.range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
+    Ok(ours.map(|lines| with_line_end(text, own_hosts(text, &lines).unwrap_or(lines))))
 }
 
 /// Returns the lines with those of the block around them, if `rmq` made it and nothing else is in it.
@@ -54,16 +41,6 @@ fn own_hosts(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
     Some(start..end)
 }
 
-/// At the end of a text that does not end its last line, the line end before our lines is ours.
-fn with_line_end(text: &str, lines: Range<usize>) -> Range<usize> {
-    if lines.end < text.len() || text.ends_with('\n') {
-        return lines;
-    }
-    let before = text.get(..lines.start).unwrap_or_default();
-    let kept = before.strip_suffix('\n').map_or(before, |kept| kept.strip_suffix('\r').unwrap_or(kept));
-    kept.len()..lines.end
-}
-
 /// Puts whole lines into a text at the start of a line, or behind a last line that has no end.
 ///
 /// Returns the text, and where the lines are in it.
@@ -75,7 +52,7 @@ pub(super) fn put(text: &str, at: usize, lines: &str, line_end: &str) -> Option<
     is_line_start.then(|| (format!("{head}{lines}{tail}"), at..at + lines.len()))
 }
 
-/// Returns the first line of the cluster within whose lines a place lies.
+/// Returns the `# BEGIN` marker of another cluster, if this place lies between its markers.
 pub(super) fn owner(text: &str, at: usize) -> Option<&str> {
     let mut open = None;
     for line in text.get(..at)?.split_inclusive('\n').map(str::trim) {

@@ -61,19 +61,14 @@ type Answering<'a> = (usize, &'a ServerBlock, &'a Key);
 
 /// Returns the server blocks with the longest zone that holds a name.
 fn answering<'a>(corefile: &'a Corefile, name: &str, port: &str) -> Vec<Answering<'a>> {
-    let mut best: Vec<Answering<'a>> = Vec::new();
+    let mut all: Vec<Answering<'a>> = Vec::new();
     for (number, block) in corefile.blocks.iter().enumerate() {
-        for key in block.keys.iter().filter(|key| is_asked(key) && key.port == port && key.zone.holds(name)) {
-            let length = best.first().map(|(_, _, best)| length(&best.zone));
-            if length < Some(self::length(&key.zone)) {
-                best.clear();
-            }
-            if length <= Some(self::length(&key.zone)) {
-                best.push((number, block, key));
-            }
-        }
+        let keys = block.keys.iter().filter(|key| is_asked(key) && key.port == port && key.zone.holds(name));
+        all.extend(keys.map(|key| (number, block, key)));
     }
-    best
+    let longest = all.iter().map(|(.., key)| length(&key.zone)).max();
+    all.retain(|(.., key)| Some(length(&key.zone)) == longest);
+    all
 }
 
 fn keys(corefile: &Corefile) -> impl Iterator<Item = &Key> {
