@@ -1,7 +1,6 @@
 //! What is behind a code: the page of its rule.
 
 use crate::diagnostic::{chinese, code};
-use crate::output::sarif::About;
 use crate::settings::Language;
 
 /// The pages of the rules that hold for values too, in both languages.
@@ -40,12 +39,12 @@ pub(crate) fn about(word: &str, language: Language) -> Option<String> {
     })
 }
 
-/// Returns what a code host shows of a rule.
-pub(crate) fn of_rule(code: &str, language: Language) -> About {
+/// Returns what a code host shows of a rule: its first sentence, and its page.
+pub(crate) fn of_rule(code: &str, language: Language) -> [String; 2] {
     let page = about(code, language).unwrap_or_default();
     let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
     let summary = page.lines().skip(1).filter(is_text).find(|line| !line.is_empty());
-    About { summary: summary.unwrap_or(code).to_owned(), page }
+    [summary.unwrap_or(code).to_owned(), page]
 }
 
 #[cfg(test)]

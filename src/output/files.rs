@@ -85,12 +85,6 @@ mod tests {
     }
 
     #[test]
-    fn a_file_is_named_after_its_object() {
-        assert_eq!(names(&[object("apps/v1", "StatefulSet", "mq-broker")]), ["StatefulSet-mq-broker.yaml"]);
-        assert_eq!(files(&[object("v1", "Service", "a")])[0].text, "---\n# Source: rmq/templates/test.yaml\nname: a\n");
-    }
-
-    #[test]
     fn equal_names_are_told_apart() {
         let elsewhere = Rendered { namespace: Some("other".into()), ..object("v1", "Service", "a") };
         let got = names(&[

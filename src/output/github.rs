@@ -5,7 +5,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 use crate::source::Sources;
 
 /// Returns one command for each finding.
-pub fn commands(sources: &Sources, diagnostics: &Diagnostics) -> String {
+pub(crate) fn commands(sources: &Sources, diagnostics: &Diagnostics) -> String {
     diagnostics.iter().map(|diagnostic| command(sources, diagnostic)).collect()
 }
 

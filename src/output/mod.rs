@@ -10,7 +10,8 @@ pub mod concise;
 #[cfg(feature = "cli")]
 pub mod diff;
 pub mod files;
-pub mod github;
+#[cfg(feature = "cli")]
+pub(crate) mod github;
 pub mod images;
 pub mod json;
 pub mod manifest;
@@ -19,14 +20,14 @@ pub mod plan;
 pub mod reach;
 pub mod report;
 pub mod results;
-pub mod sarif;
+#[cfg(feature = "cli")]
+pub(crate) mod sarif;
 pub mod survival;
 #[cfg(feature = "cli")]
 pub mod text;
 #[cfg(feature = "cli")]
 mod window;
 
-use crate::diagnostic::Diagnostic;
 use crate::source::{Location, Position, Sources};
 use crate::words::words;
 
@@ -37,7 +38,8 @@ fn position(sources: &Sources, location: Option<Location>) -> Option<(&str, Posi
 }
 
 /// Returns the message of a finding, with its help on a second line.
-fn with_help(found: &Diagnostic) -> String {
+#[cfg(feature = "cli")]
+fn with_help(found: &crate::diagnostic::Diagnostic) -> String {
     found.help.iter().fold(found.message.clone(), |text, help| text + "\n" + help)
 }
 

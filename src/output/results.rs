@@ -4,9 +4,9 @@ use serde::Serialize;
 
 use super::{one_line, report};
 use crate::diagnostic::{Diagnostic, Report};
-use crate::documents::{self, Identity, ResourceList};
+use crate::documents::{self, Identity};
 use crate::pipeline::{Changed, Expansion, PostRendered};
-use crate::source::{SourceId, Sources};
+use crate::source::{Location, SourceId, Sources};
 use crate::yaml::Node;
 
 /// Returns the list that is printed; nothing when the stream is none, or nothing is to be said.
@@ -15,11 +15,11 @@ use crate::yaml::Node;
 pub fn resource_list(sources: &Sources, stream: SourceId, done: &Report<PostRendered>) -> Option<String> {
     let text = sources.text(stream);
     let list = documents::resource_list(stream, text)?;
-    let writer = Writer { list: &list };
-    let mut entries: Vec<Entry> = done.diagnostics.iter().map(|found| writer.finding(found)).collect();
+    let objects: Vec<&Node> = list.items().iter().chain(list.function_config()).collect();
+    let mut entries: Vec<Entry> = done.diagnostics.iter().map(|found| finding(&objects, found)).collect();
     if let Some(done) = &done.value {
-        entries.extend(done.expanded.iter().map(|expansion| writer.expansion(expansion)));
-        entries.extend(done.objects.iter().flat_map(|object| writer.object(object)));
+        entries.extend(done.expanded.iter().map(|one| expansion(&objects, one)));
+        entries.extend(done.objects.iter().flat_map(|object| changes(&objects, object)));
     }
     if entries.is_empty() {
         return None;
@@ -58,42 +58,28 @@ struct Tags {
     name: &'static str,
 }
 
-struct Writer<'a> {
-    list: &'a ResourceList<'a>,
-}
-
-impl Writer<'_> {
-    fn finding(&self, found: &Diagnostic) -> Entry {
+    /// `all` are the items of the list and its `functionConfig`, here and below.
+    fn finding(all: &[&Node], found: &Diagnostic) -> Entry {
         let more = found.notes.iter().chain(&found.help).map(|text| format!("; {}", one_line(text)));
         let message = [one_line(&found.message)].into_iter().chain(more).collect();
         let tags = Some(Tags { code: found.code.to_string(), name: found.code.name });
         let entry = Entry { message, severity: found.severity.word(), tags, ..Entry::default() };
-        match self.object_at(found) {
+        let holds = |at: Location, place: Location| at.source == place.source && at.span.start <= place.span.start && place.span.end <= at.span.end;
+        match all.iter().find(|node| node.location.zip(found.location).is_some_and(|(at, place)| holds(at, place))) {
             Some(node) => entry.about(&Identity::of(node), Some(node)).field(found.path.as_deref().map(full)),
             None => entry,
         }
     }
 
-    /// Returns the item, or the `functionConfig`, that a finding points into.
-    fn object_at(&self, found: &Diagnostic) -> Option<&Node> {
-        let place = found.location?;
-        let mut all = self.list.items().iter().chain(self.list.function_config());
-        all.find(|node| {
-            node.location.is_some_and(|at| {
-                at.source == place.source && at.span.start <= place.span.start && place.span.end <= at.span.end
-            })
-        })
-    }
-
-    fn expansion(&self, expansion: &Expansion) -> Entry {
+    fn expansion(all: &[&Node], expansion: &Expansion) -> Entry {
         let objects = &expansion.objects;
         let anew = expansion.anew.map(report::anew).unwrap_or_default();
         let message = format!("expanded: {} objects: {}{anew}", objects.len(), objects.join(", "));
-        self.info(message, &expansion.identity)
+        info(all, message, &expansion.identity)
     }
 
-    fn object(&self, object: &Changed) -> Vec<Entry> {
-        let info = |message| self.info(message, &object.identity);
+    fn changes(all: &[&Node], object: &Changed) -> Vec<Entry> {
+        let info = |message| info(all, message, &object.identity);
         let anew = object.anew.map(report::anew).unwrap_or_default();
         let changes = object.changes.iter().map(|change| {
             let before = report::shown(change.before.as_deref());
@@ -115,12 +101,10 @@ impl Writer<'_> {
     }
 
     /// Returns what was done to an object.
-    fn info(&self, message: String, identity: &Identity) -> Entry {
-        let mut all = self.list.items().iter().chain(self.list.function_config());
-        let item = all.find(|node| Identity::of(node) == *identity);
+    fn info(all: &[&Node], message: String, identity: &Identity) -> Entry {
+        let item = all.iter().copied().find(|node| Identity::of(node) == *identity);
         Entry { message, severity: "info", ..Entry::default() }.about(identity, item)
     }
-}
 
 /// Returns a field of the values as a field of the object that holds them.
 fn full(path: &str) -> String {

@@ -11,16 +11,8 @@ use crate::source::Sources;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// What a rule is: in a sentence, and on a page of Markdown.
-pub struct About {
-    /// The sentence.
-    pub summary: String,
-    /// The page.
-    pub page: String,
-}
-
-/// Returns the document, with what `about` says of each code: GitHub takes no rule without it.
-pub fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) -> About) -> String {
+/// Returns the document, with the summary and the Markdown page that `about` gives for each code: GitHub needs both.
+pub(crate) fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) -> [String; 2]) -> String {
     let rules: BTreeMap<String, &str> = diagnostics.iter().map(|one| (one.code.to_string(), one.code.name)).collect();
     let rules: Vec<Value> = rules.iter().map(|(id, name)| rule(id, name, about(id))).collect();
     let results: Vec<Value> = diagnostics.iter().map(|one| result(sources, one)).collect();
@@ -29,7 +21,7 @@ pub fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) ->
     document(&json!({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}))
 }
 
-fn rule(id: &str, name: &str, About { summary, page }: About) -> Value {
+fn rule(id: &str, name: &str, [summary, page]: [String; 2]) -> Value {
     let (summary, help) = (json!({"text": summary}), json!({"text": page, "markdown": page}));
     json!({"id": id, "name": name, "shortDescription": summary, "fullDescription": summary, "help": help})
 }

@@ -67,7 +67,7 @@ impl Text {
         one_line((self.tongue.text)(english).as_deref().unwrap_or(english))
     }
 
-    /// Returns the same of a sentence, whatever stands in its gaps.
+    /// Returns the same for a sentence with gaps, which is translated by its template.
     fn told(&self, sentence: &Sentence) -> String {
         (self.tongue.sentence)(sentence).map_or_else(|| self.said(sentence), |text| one_line(&text))
     }
@@ -196,13 +196,16 @@ pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
     let result = done.value.as_ref();
     let lint = result.map(|done| done.lint(sources)).unwrap_or_default();
     let objects = result.map_or(&[][..], |done| &done.objects);
+    let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
+    let expansions = result.iter().flat_map(|done| &done.expanded);
+    let expanded = expansions.map(|one| ExpandedEntry { object: entry(&one.identity, &one.origin), objects: &one.objects });
     let report = Entries {
         ok: result.is_some(),
         findings: json::findings(sources, &done.diagnostics),
         found: result.iter().flat_map(|done| parts::entries(sources, &done.found)).collect(),
         lint: json::findings(sources, &lint),
         unsure: result.iter().flat_map(|done| parts::unsure_entries(sources, &done.found)).collect(),
-        expanded: result.iter().flat_map(|done| &done.expanded).map(expanded).collect(),
+        expanded: expanded.collect(),
         added: objects.iter().flat_map(added).collect(),
         changed: objects.iter().flat_map(changes).collect(),
         left_alone: objects.iter().flat_map(left).collect(),
@@ -274,16 +277,8 @@ struct ByteEdit {
     inserted_bytes: usize,
 }
 
-fn edit((range, new): &Edit) -> ByteEdit {
-    ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() }
-}
-
 fn entry<'a>(identity: &'a Identity, origin: &'a Origin) -> ObjectEntry<'a> {
     ObjectEntry { identity, template: origin.template() }
-}
-
-fn expanded(expansion: &Expansion) -> ExpandedEntry<'_> {
-    ExpandedEntry { object: entry(&expansion.identity, &expansion.origin), objects: &expansion.objects }
 }
 
 fn changes(object: &Changed) -> impl Iterator<Item = ChangedEntry<'_>> {
