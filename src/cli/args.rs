@@ -97,7 +97,8 @@ fn parse(program: &str, mut words: &[OsString]) -> Parsed {
     let mut matches = grammar.try_get_matches_from_mut(words)?;
     // Where a flag stands before the name of the command, clap has found the command.
     while let Some((name, inner)) = matches.remove_subcommand() {
-        command = command.find(&name).ok_or_else(|| grammar.error(ErrorKind::MissingSubcommand, "a command is missing"))?;
+        command =
+            command.find(&name).ok_or_else(|| grammar.error(ErrorKind::MissingSubcommand, "a command is missing"))?;
         matches = inner;
     }
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));

@@ -34,8 +34,15 @@ pub(super) fn verdict(client: &Client, language: Language) -> String {
     }
 }
 
+/// Returns the classes that give it its colour.
 pub(super) fn state(client: &Client) -> &'static str {
-    client.outage.map_or_else(|| state_of(client.verdict), Outage::state)
+    match (client.outage, signed(client)) {
+        (Some(Outage::Pause(..)), _) => "good back",
+        (Some(_), Verdict::Fails) => "bad",
+        (None, Verdict::Fails) => "shut",
+        (_, Verdict::WorksWithNames) => "care",
+        (_, Verdict::Works) => "good",
+    }
 }
 
 /// Returns what its sign says: whoever is cut off for a moment gets through again.
@@ -45,14 +52,6 @@ pub(super) fn signed(client: &Client) -> Verdict {
         Some(Outage::Pause(..)) => Verdict::Works,
         Some(Outage::CutOff | Outage::Example | Outage::Doubted) => Verdict::WorksWithNames,
         Some(Outage::Stops | Outage::Broken(_)) => Verdict::Fails,
-    }
-}
-
-fn state_of(verdict: Verdict) -> &'static str {
-    match verdict {
-        Verdict::Works => "good",
-        Verdict::WorksWithNames => "care",
-        Verdict::Fails => "shut",
     }
 }
 
@@ -83,7 +82,7 @@ pub(super) fn arrow(pen: &mut Pen, (x, from): Point, to: i32, verdict: Verdict) 
     pen.path(&format!("M{} {neck}h10l-5 {}z", x - 5, down * 8), "sign");
 }
 
-/// Draws a way that ends before it has begun.
+/// Draws a way that is closed: a short line with a bar across it.
 pub(super) fn stump(pen: &mut Pen, (x, from): Point, down: i32) {
     pen.path(&format!("M{x} {from}v{}m-8 0h16", down * 22), "way");
 }

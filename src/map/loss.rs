@@ -3,7 +3,7 @@
 use super::picture::{Client, Office, Picture, Pod};
 use super::said;
 use crate::cluster::model::{Fault, Model};
-use crate::cluster::reach::{Position, Verdict};
+use crate::cluster::reach::Verdict;
 use crate::cluster::survival::{CutOff, Outcome, Reason, Sending};
 use crate::diagnostic::{Code, Severity};
 use crate::settings::Language;
@@ -38,14 +38,6 @@ impl Outage {
             Self::Pause(most, Some(usual)) => {
                 said::BACK_MOSTLY.with(language, &[&usual.to_string(), &most.to_string()])
             }
-        }
-    }
-
-    pub(super) fn state(self) -> &'static str {
-        match self {
-            Self::Stops | Self::Broken(_) => "bad",
-            Self::CutOff | Self::Example | Self::Doubted => "care",
-            Self::Pause(..) => "good back",
         }
     }
 }
@@ -112,10 +104,9 @@ impl Picture {
 }
 
 fn outage(client: &Client, model: &Model, outcome: &Outcome) -> Option<Outage> {
-    let is_far = matches!(client.position, Position::Outside | Position::OtherCluster);
     let is_by_proxy = client.steps.contains(&said::BEHIND_PROXIES);
     let is_cut_off = outcome.cut_off.iter().any(|why| match why {
-        CutOff::AtBrokers | CutOff::AtProxies => is_far,
+        CutOff::AtBrokers | CutOff::AtProxies => !client.position.is_in_cluster(),
         CutOff::NoProxy => is_by_proxy,
         CutOff::NoNameServer => true,
     });

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::picture::{Copies, Finding, Groups, Mark, Node, POSITIONS, Picture, Pod, Port, ROW, Row, store};
+use super::picture::{Copies, Groups, Mark, Node, POSITIONS, Picture, Pod, Port, ROW, Row, short, store};
 use super::said;
 use super::steps::client;
 use crate::cluster::Role;
 use crate::cluster::model::{Brokers, Fault, Model, Team};
 use crate::cluster::reach::Access;
-use crate::diagnostic::Severity;
-use crate::values::Mode;
+use crate::diagnostic::{Diagnostic, Severity};
 
 impl Picture {
     /// Takes the picture of what manifests describe; without `access` they do not tell who comes in.
@@ -88,10 +87,6 @@ impl<'a> Scene<'a> {
         Self { name: beginning(&workloads), access, faults, workloads }
     }
 
-    fn short(&self, name: &str) -> String {
-        name.strip_prefix(&self.name).and_then(|rest| rest.strip_prefix('-')).unwrap_or(name).to_owned()
-    }
-
     /// Returns the Pods of a team, each with its ports and in the column of its node.
     fn pods(&self, team: &Team, nodes: &[String]) -> Vec<Pod> {
         let at = |number: usize| nodes.iter().position(|node| Some(node) == team.nodes.get(number));
@@ -103,10 +98,10 @@ impl<'a> Scene<'a> {
         let ends = self.access.iter().flat_map(|access| access.endpoints.iter().chain(&access.services));
         let own = ends.filter(|end| end.pod == name);
         let ports = own.map(|end| Port { inside: end.port, outside: end.outside.as_ref().map(|outside| outside.port) });
-        Pod { ports: ports.collect(), faults: self.faults(name), ..Pod::of(self.short(name), count) }
+        Pod { ports: ports.collect(), faults: self.faults(name), ..Pod::of(short(&self.name, name), count) }
     }
 
-    /// Returns brokers of which nobody knows which of them stand in for one another.
+    /// Returns all brokers of a workload as one box, because their groups are not known.
     fn whole(&self, brokers: &Brokers) -> Pod {
         let name = brokers.label.rsplit([' ', '/']).next().unwrap_or_default();
         self.pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
@@ -130,15 +125,9 @@ impl<'a> Scene<'a> {
     }
 
     /// Returns what hurts no Pod of its own: it stands at the brokers.
-    fn rest(&self) -> Vec<Finding> {
+    fn rest(&self) -> Vec<Diagnostic> {
         let is_shown = |fault: &&Fault| fault.workloads.is_empty() && fault.finding.severity > Severity::Info;
-        let finding = |Fault { finding, .. }: &Fault| Finding {
-            code: finding.code,
-            severity: finding.severity,
-            message: finding.message.clone(),
-            path: Role::Broker.section().to_owned(),
-        };
-        self.faults.iter().filter(is_shown).map(finding).collect()
+        self.faults.iter().filter(is_shown).map(|fault| fault.finding.clone().path(Role::Broker.section())).collect()
     }
 }
 
@@ -174,7 +163,7 @@ fn named_nodes(teams: &[&Team]) -> Vec<String> {
     nodes.into_iter().cloned().collect()
 }
 
-/// Returns true when nothing keeps brokers on different nodes; one alone leaves that to the name servers.
+/// Returns true when nothing keeps brokers on different nodes. With a single broker, the name servers decide.
 fn may_share(brokers: &[&Team], name_servers: &[Team]) -> bool {
     let is_several = |team: &&&Team| team.pods.len() > 1;
     if let Some(several) = brokers.iter().find(is_several) {
@@ -199,17 +188,13 @@ fn memories(model: &Model) -> impl Iterator<Item = Option<u64>> {
 
 /// The group with the fewest to spare counts.
 fn copies(model: &Model) -> Option<Copies> {
+    let controllers = model.controllers.iter().map(|found| *found.replicas).min();
     let mut least: Option<Copies> = None;
     for brokers in &model.brokers {
         let (teams, mode) = (brokers.teams.as_ref().ok()?, *brokers.mode.as_ref().ok()?);
         let needs = brokers.acknowledged.as_ref().ok()?.needs;
         for team in teams {
-            let count = u32::try_from(team.pods.len()).ok()?;
-            let has_heir = matches!(mode, Mode::Dledger | Mode::Controller);
-            let controllers = model.controllers.iter().map(|found| found.replicas.saturating_sub(1) / 2).min();
-            let spare = if has_heir { count.saturating_sub(needs) } else { 0 };
-            let spare = spare.min(controllers.filter(|_| mode == Mode::Controller).unwrap_or(spare));
-            let copies = Copies { count, spare, has_heir };
+            let copies = Copies::of(mode, u32::try_from(team.pods.len()).ok()?, needs, controllers);
             if least.is_none_or(|known| (copies.spare, copies.count) < (known.spare, known.count)) {
                 least = Some(copies);
             }

@@ -1,6 +1,6 @@
 //! The map of a cluster as SVG: who runs where, how messages are copied, and who comes in from where.
 //!
-//! [`Picture`] says what is drawn, `wide` and `narrow` where, `said` holds the words.
+//! [`Picture`] says what is drawn, `panel` how, `wide` and `narrow` where; `said` holds the words.
 //!
 //! **Invariant:** no font is measured: every place is counted, so the same values give the same bytes everywhere.
 
@@ -9,9 +9,9 @@ mod config;
 mod loss;
 mod manifests;
 mod narrow;
+mod panel;
 mod pen;
 mod picture;
-mod pod;
 mod ports;
 mod said;
 mod steps;
@@ -77,7 +77,7 @@ pub fn svg(picture: &Picture, look: Look) -> String {
         pen.raw("</style>");
     }
     pen.rect((0, 0), (width, height), 12, "ground");
-    pen.append(&drawn);
+    pen.raw(&drawn.into_text());
     pen.raw("</svg>\n");
     pen.into_text()
 }

@@ -23,10 +23,6 @@ impl Pen {
         self.0.push_str(markup);
     }
 
-    pub(super) fn append(&mut self, other: &Self) {
-        self.0.push_str(&other.0);
-    }
-
     pub(super) fn element(&mut self, name: &str, id: &str, text: &str) {
         // Writing to a String cannot fail.
         let _ = write!(self.0, "<{name} id=\"{id}\">{}</{name}>", escaped(text));

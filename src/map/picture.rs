@@ -32,7 +32,8 @@ pub struct Picture {
     pub(super) loose: Vec<Pod>,
     /// Who comes in from where, the farthest first.
     pub(super) clients: Vec<Client>,
-    pub(super) findings: Vec<Finding>,
+    /// Warnings and errors about no single Pod. The path of each says in which row it stands.
+    pub(super) findings: Vec<Diagnostic>,
     /// The nodes and Pods that are taken away.
     pub(super) gone: Vec<String>,
 }
@@ -72,11 +73,11 @@ pub(super) struct Pod {
     pub(super) at: Option<usize>,
     /// What was found about it, the worst first.
     pub(super) faults: Vec<Mark>,
-    /// What a loss makes of it, or takes from it.
+    /// How its role changes when a node is taken away.
     pub(super) office: Option<Office>,
 }
 
-/// What a broker is in its group.
+/// How the role of a broker changes when a node is taken away.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Office {
     /// It has died as the master.
@@ -153,15 +154,6 @@ pub(super) struct Client {
     pub(super) outage: Option<Outage>,
 }
 
-/// A finding, at the row that it is about.
-#[derive(Clone, Debug)]
-pub(super) struct Finding {
-    pub(super) code: Code,
-    pub(super) severity: Severity,
-    pub(super) message: String,
-    pub(super) path: String,
-}
-
 /// So many brokers that stand alone are one row.
 pub(super) const ROW: usize = 4;
 
@@ -200,7 +192,7 @@ impl Picture {
             groups: groups(cluster, &pods(Role::Broker)),
             loose: loose(cluster, &access),
             clients: POSITIONS.map(|position| client(&access, &access.reach(position))).into(),
-            findings: found.iter().filter(|one| one.severity > Severity::Info).filter_map(finding).collect(),
+            findings: found.iter().filter(|one| one.severity > Severity::Info && one.path.is_some()).cloned().collect(),
             gone: Vec::new(),
         }
     }
@@ -256,6 +248,14 @@ impl Picture {
 }
 
 impl Copies {
+    /// As many brokers must be left as a message needs, and a majority of the controllers.
+    pub(super) fn of(mode: Mode, count: u32, needs: u32, controllers: Option<u32>) -> Self {
+        let has_heir = matches!(mode, Mode::Dledger | Mode::Controller);
+        let brokers = if has_heir { count.saturating_sub(needs) } else { 0 };
+        let controllers = controllers.filter(|_| mode == Mode::Controller).map(|all| all.saturating_sub(1) / 2);
+        Self { count, spare: brokers.min(controllers.unwrap_or(brokers)), has_heir }
+    }
+
     pub(super) fn text(self, language: Language) -> String {
         let (count, spare) = (self.count.to_string(), self.spare.to_string());
         match (self.count, self.spare) {
@@ -268,27 +268,24 @@ impl Copies {
     }
 }
 
-/// As many brokers must be left as a message needs, and a majority of the controllers.
 fn copies(cluster: &Cluster) -> Copies {
-    let count = *cluster.brokers.replicas;
-    let has_heir = matches!(*cluster.mode, Mode::Dledger | Mode::Controller);
-    let brokers = if has_heir { count.saturating_sub(Acknowledged::from(cluster).needs) } else { 0 };
-    let controllers = cluster.controllers.as_ref().map(|found| found.replicas.saturating_sub(1) / 2);
-    Copies { count, spare: brokers.min(controllers.unwrap_or(brokers)), has_heir }
+    let controllers = cluster.controllers.as_ref().map(|found| *found.replicas);
+    Copies::of(*cluster.mode, *cluster.brokers.replicas, Acknowledged::from(cluster).needs, controllers)
 }
 
 fn node(node: &crate::cluster::ClusterNode) -> Node {
     Node { name: node.name.value.clone(), address: node.address.value.clone() }
 }
 
-fn short(access: &Access, name: &str) -> String {
-    name.strip_prefix(&access.release.name).and_then(|rest| rest.strip_prefix('-')).unwrap_or(name).to_owned()
+/// Returns the name of a Pod without that of its cluster.
+pub(super) fn short(cluster: &str, name: &str) -> String {
+    name.strip_prefix(cluster).and_then(|rest| rest.strip_prefix('-')).unwrap_or(name).to_owned()
 }
 
 fn pod(access: &Access, endpoint: &Endpoint) -> Pod {
     let outside = endpoint.outside.as_ref().map(|outside| outside.port);
     let ports = vec![Port { inside: endpoint.port, outside }];
-    Pod { ports, ..Pod::of(short(access, &endpoint.pod), 1) }
+    Pod { ports, ..Pod::of(short(&access.release.name, &endpoint.pod), 1) }
 }
 
 /// Returns what messages lie in, with a gap for its size.
@@ -320,8 +317,10 @@ fn loose(cluster: &Cluster, access: &Access) -> Vec<Pod> {
         let own = access.services.iter().filter(|one| one.role == role);
         own.flat_map(|one| pod(access, one).ports).collect()
     };
-    let part =
-        |role: Role, name: String, count: u32| Pod { ports: ports(role), ..Pod::of(short(access, &name), count) };
+    let part = |role: Role, name: String, count: u32| Pod {
+        ports: ports(role),
+        ..Pod::of(short(&access.release.name, &name), count)
+    };
     let release = &cluster.release.name;
     let proxies = cluster.proxies.iter().map(|found| part(Role::Proxy, naming::proxies(release), *found.replicas));
     let consoles = cluster.console.iter().map(|found| part(Role::Console, naming::console(release), *found.replicas));
@@ -329,11 +328,6 @@ fn loose(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     let exporter = is_exporter.then(|| part(Role::Exporter, naming::exporter(release), 1));
     let toolbox = cluster.toolbox.iter().map(|_| part(Role::Toolbox, naming::toolbox(release), 1));
     proxies.chain(consoles).chain(exporter).chain(toolbox).collect()
-}
-
-fn finding(found: &Diagnostic) -> Option<Finding> {
-    let (code, severity, message) = (found.code, found.severity, found.message.clone());
-    Some(Finding { code, severity, message, path: found.path.clone()? })
 }
 
 /// Returns an amount of bytes with the largest unit that leaves a number before the point.

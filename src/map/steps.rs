@@ -3,16 +3,13 @@
 use super::picture::Client;
 use super::said;
 use crate::cluster::model::Road;
-use crate::cluster::reach::{Access, Position, Reach, Verdict};
+use crate::cluster::reach::{Access, Name, Position, Reach, Resolver, Verdict};
 use crate::cluster::{Advertised, Role};
 use crate::settings::Said;
 use crate::values::Exposure;
 
 pub(super) fn client(access: &Access, reach: &Reach) -> Client {
-    let is_told = |name: &&crate::cluster::reach::Name| {
-        use crate::cluster::reach::Resolver::{HostsFile, ToldClusterDns};
-        matches!(name.by, ToldClusterDns | HostsFile)
-    };
+    let is_told = |name: &&Name| matches!(name.by, Resolver::ToldClusterDns | Resolver::HostsFile);
     Client {
         position: reach.position,
         verdict: reach.verdict,
@@ -20,10 +17,6 @@ pub(super) fn client(access: &Access, reach: &Reach) -> Client {
         steps: steps(access, reach),
         outage: None,
     }
-}
-
-fn is_far(reach: &Reach) -> bool {
-    matches!(reach.position, Position::Outside | Position::OtherCluster)
 }
 
 /// Returns the two steps of a client: it asks a name server, and then connects to what that says.
@@ -42,10 +35,10 @@ fn steps(access: &Access, reach: &Reach) -> [Said; 2] {
         let is_at_node = outside.is_some_and(|outside| outside.is_node);
         return [if is_at_node { said::PROXIES_AT_NODES } else { said::PROXIES_BALANCED }, said::BEHIND_PROXIES];
     }
-    let first = match (is_far(reach), is_balanced) {
-        (false, _) => said::SERVERS_BY_NAME,
-        (true, false) => said::SERVERS_AT_NODES,
-        (true, true) => said::SERVERS_BALANCED,
+    let first = match (reach.position.is_in_cluster(), is_balanced) {
+        (true, _) => said::SERVERS_BY_NAME,
+        (false, false) => said::SERVERS_AT_NODES,
+        (false, true) => said::SERVERS_BALANCED,
     };
     [first, to_brokers(access, reach, is_balanced)]
 }

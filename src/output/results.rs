@@ -58,53 +58,55 @@ struct Tags {
     name: &'static str,
 }
 
-    /// `all` are the items of the list and its `functionConfig`, here and below.
-    fn finding(all: &[&Node], found: &Diagnostic) -> Entry {
-        let more = found.notes.iter().chain(&found.help).map(|text| format!("; {}", one_line(text)));
-        let message = [one_line(&found.message)].into_iter().chain(more).collect();
-        let tags = Some(Tags { code: found.code.to_string(), name: found.code.name });
-        let entry = Entry { message, severity: found.severity.word(), tags, ..Entry::default() };
-        let holds = |at: Location, place: Location| at.source == place.source && at.span.start <= place.span.start && place.span.end <= at.span.end;
-        match all.iter().find(|node| node.location.zip(found.location).is_some_and(|(at, place)| holds(at, place))) {
-            Some(node) => entry.about(&Identity::of(node), Some(node)).field(found.path.as_deref().map(full)),
-            None => entry,
-        }
+/// `all` are the items of the list and its `functionConfig`, here and below.
+fn finding(all: &[&Node], found: &Diagnostic) -> Entry {
+    let more = found.notes.iter().chain(&found.help).map(|text| format!("; {}", one_line(text)));
+    let message = [one_line(&found.message)].into_iter().chain(more).collect();
+    let tags = Some(Tags { code: found.code.to_string(), name: found.code.name });
+    let entry = Entry { message, severity: found.severity.word(), tags, ..Entry::default() };
+    let holds = |at: Location, place: Location| {
+        at.source == place.source && at.span.start <= place.span.start && place.span.end <= at.span.end
+    };
+    match all.iter().find(|node| node.location.zip(found.location).is_some_and(|(at, place)| holds(at, place))) {
+        Some(node) => entry.about(&Identity::of(node), Some(node)).field(found.path.as_deref().map(full)),
+        None => entry,
     }
+}
 
-    fn expansion(all: &[&Node], expansion: &Expansion) -> Entry {
-        let objects = &expansion.objects;
-        let anew = expansion.anew.map(report::anew).unwrap_or_default();
-        let message = format!("expanded: {} objects: {}{anew}", objects.len(), objects.join(", "));
-        info(all, message, &expansion.identity)
-    }
+fn expansion(all: &[&Node], expansion: &Expansion) -> Entry {
+    let objects = &expansion.objects;
+    let anew = expansion.anew.map(report::anew).unwrap_or_default();
+    let message = format!("expanded: {} objects: {}{anew}", objects.len(), objects.join(", "));
+    info(all, message, &expansion.identity)
+}
 
-    fn changes(all: &[&Node], object: &Changed) -> Vec<Entry> {
-        let info = |message| info(all, message, &object.identity);
-        let anew = object.anew.map(report::anew).unwrap_or_default();
-        let changes = object.changes.iter().map(|change| {
-            let before = report::shown(change.before.as_deref());
-            let after = report::shown(change.after.as_deref());
-            let cost = report::cost(change.effect);
-            let message = format!("changed by the pass {}: {before} -> {after}; {cost}{anew}", change.pass);
-            info(message).field(Some(one_line(&change.path)))
-        });
-        let added = object.added.iter().map(|added| {
-            let new = one_line(&added.identity.to_string());
-            let cost = report::cost(added.effect);
-            info(format!("{new} added by the pass {}; {cost}", added.pass))
-        });
-        let left = report::left_alone(object).into_iter().map(|(why, passes)| {
-            let word = if passes.contains(',') { "passes" } else { "pass" };
-            info(format!("left alone by the {word} {passes}: {}", one_line(why)))
-        });
-        changes.chain(added).chain(left).collect()
-    }
+fn changes(all: &[&Node], object: &Changed) -> Vec<Entry> {
+    let info = |message| info(all, message, &object.identity);
+    let anew = object.anew.map(report::anew).unwrap_or_default();
+    let changes = object.changes.iter().map(|change| {
+        let before = report::shown(change.before.as_deref());
+        let after = report::shown(change.after.as_deref());
+        let cost = report::cost(change.effect);
+        let message = format!("changed by the pass {}: {before} -> {after}; {cost}{anew}", change.pass);
+        info(message).field(Some(one_line(&change.path)))
+    });
+    let added = object.added.iter().map(|added| {
+        let new = one_line(&added.identity.to_string());
+        let cost = report::cost(added.effect);
+        info(format!("{new} added by the pass {}; {cost}", added.pass))
+    });
+    let left = report::left_alone(object).into_iter().map(|(why, passes)| {
+        let word = if passes.contains(',') { "passes" } else { "pass" };
+        info(format!("left alone by the {word} {passes}: {}", one_line(why)))
+    });
+    changes.chain(added).chain(left).collect()
+}
 
-    /// Returns what was done to an object.
-    fn info(all: &[&Node], message: String, identity: &Identity) -> Entry {
-        let item = all.iter().copied().find(|node| Identity::of(node) == *identity);
-        Entry { message, severity: "info", ..Entry::default() }.about(identity, item)
-    }
+/// Returns what was done to an object.
+fn info(all: &[&Node], message: String, identity: &Identity) -> Entry {
+    let item = all.iter().copied().find(|node| Identity::of(node) == *identity);
+    Entry { message, severity: "info", ..Entry::default() }.about(identity, item)
+}
 
 /// Returns a field of the values as a field of the object that holds them.
 fn full(path: &str) -> String {

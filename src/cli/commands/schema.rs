@@ -1,6 +1,6 @@
 //! `rmq schema`: what values may hold, for editors.
 
-use super::{Subcommand};
+use super::Subcommand;
 use crate::cli::io;
 use crate::values;
 

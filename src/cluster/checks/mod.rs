@@ -101,7 +101,12 @@ impl Check {
     }
 
     /// Returns a rule for values alone, with the reason why manifests cannot be checked for it.
-    const fn of_values(number: u16, name: &'static str, run: fn(&Cluster, &mut Diagnostics), why: &'static str) -> Self {
+    const fn of_values(
+        number: u16,
+        name: &'static str,
+        run: fn(&Cluster, &mut Diagnostics),
+        why: &'static str,
+    ) -> Self {
         Self { code: Code { number, name }, rule: Rule::Values(run, why) }
     }
 }
@@ -198,4 +203,3 @@ pub fn judge(model: &Model) -> Diagnostics {
 fn data_loss(model: &Model) -> Severity {
     if model.accepts_data_loss { Severity::Warning } else { Severity::Error }
 }
-

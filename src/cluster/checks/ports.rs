@@ -33,7 +33,8 @@ pub(super) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
             }
         }
     }
-    let single = |port: &Fact<u16>, owner, rule: &str| NodePort { port: port.with(port.value.into()), owner, rule: rule.into() };
+    let single =
+        |port: &Fact<u16>, owner, rule: &str| NodePort { port: port.with(port.value.into()), owner, rule: rule.into() };
     if let Some(proxies) = &cluster.proxies
         && let Some(grpc) = &proxies.node_port
     {
@@ -69,4 +70,3 @@ pub(super) fn other_ports_of_pod(cluster: &Cluster, group: &BrokerGroup) -> impl
     });
     copies.into_iter().chain(metrics)
 }
-

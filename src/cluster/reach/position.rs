@@ -129,7 +129,7 @@ impl Reach {
 }
 
 impl Position {
-    pub(super) fn is_in_cluster(self) -> bool {
+    pub(crate) fn is_in_cluster(self) -> bool {
         matches!(self, Self::SameNamespace | Self::OtherNamespace)
     }
 }

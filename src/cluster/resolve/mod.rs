@@ -46,7 +46,12 @@ impl<'a> Input<'a> {
     /// A fact whose value takes several lines: messages point at its key.
     fn block<T>(&self, field: &str, value: T) -> Fact<T> {
         let section = self.section(field);
-        Fact { value, field: field.to_owned(), location: if self.loaded.is_set(field) { section } else { None }, section }
+        Fact {
+            value,
+            field: field.to_owned(),
+            location: if self.loaded.is_set(field) { section } else { None },
+            section,
+        }
     }
 
     /// Returns an error about the value of a field.
@@ -69,7 +74,6 @@ impl<'a> Input<'a> {
     fn node(&self, field: &str) -> Option<&'a Node> {
         field.split('.').try_fold(&self.loaded.tree, |node, key| node.get(key))
     }
-
 }
 
 impl Cluster {

@@ -143,7 +143,8 @@ impl Unused<'_> {
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
             self.add(&["metrics.exporter"], "brokers of this version have metrics of their own, and no exporter runs");
         } else if matches!(self.cluster.metrics, Metrics::None) {
-            let reason = "brokers of this version have no metrics of their own: without `metrics.exporter.image` there are none";
+            let reason =
+                "brokers of this version have no metrics of their own: without `metrics.exporter.image` there are none";
             self.add(&["metrics.enabled", "metrics.port", "metrics.exporter"], reason);
         }
         if !metrics.pod_monitor.enabled {

@@ -2,8 +2,8 @@
 
 use super::{NodeLocal, Order, stock};
 use crate::cluster::reach::Access;
-use crate::coredns::snippet::{forwarding, zones};
 use crate::coredns::PORT;
+use crate::coredns::snippet::{forwarding, zones};
 use crate::diagnostic::Diagnostics;
 use crate::settings::Said;
 use crate::yaml::{Value, list, mapping};

@@ -2,8 +2,8 @@
 
 use super::object::{config_map, document};
 use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
-use crate::coredns::{Strategy, commented};
 use crate::coredns::merge::{Job, Places, merge};
+use crate::coredns::{Strategy, commented};
 use crate::diagnostic::Diagnostics;
 use crate::settings::Said;
 use crate::source::Sources;

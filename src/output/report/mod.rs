@@ -198,7 +198,8 @@ pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
     let objects = result.map_or(&[][..], |done| &done.objects);
     let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
     let expansions = result.iter().flat_map(|done| &done.expanded);
-    let expanded = expansions.map(|one| ExpandedEntry { object: entry(&one.identity, &one.origin), objects: &one.objects });
+    let expanded =
+        expansions.map(|one| ExpandedEntry { object: entry(&one.identity, &one.origin), objects: &one.objects });
     let report = Entries {
         ok: result.is_some(),
         findings: json::findings(sources, &done.diagnostics),

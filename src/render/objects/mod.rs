@@ -64,7 +64,14 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
 }
 
 /// Returns a workload. Its template gets the Pod and its main container, beside what is its own.
-fn workload(template: &'static str, cluster: &Cluster, name: String, pod: PodFacts, main: ContainerFacts, own: Value) -> Object {
+fn workload(
+    template: &'static str,
+    cluster: &Cluster,
+    name: String,
+    pod: PodFacts,
+    main: ContainerFacts,
+    own: Value,
+) -> Object {
     let meta = Metadata::of_workload(cluster, pod.component, name);
     let context = context! {
         selector => pairs(pod_labels(cluster, pod.component)),
@@ -89,4 +96,3 @@ fn object(template: &'static str, meta: Metadata, own: Value) -> Object {
     let head = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
     Object { head, context: context! { meta, ..own } }
 }
-

@@ -68,7 +68,13 @@ pub(super) fn of_pod(
 const DNS_NAMES: [&str; 2] = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
 
 /// Returns a Service that clients outside may come in at.
-pub(super) fn open(cluster: &Cluster, template: &'static str, mut meta: Metadata, kind: ServiceType, own: Value) -> Object {
+pub(super) fn open(
+    cluster: &Cluster,
+    template: &'static str,
+    mut meta: Metadata,
+    kind: ServiceType,
+    own: Value,
+) -> Object {
     let balancer = match kind {
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
         ServiceType::LoadBalancer => load_balancer(&cluster.external, &mut meta),

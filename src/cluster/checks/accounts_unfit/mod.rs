@@ -9,7 +9,8 @@ use crate::cluster::Cluster;
 use crate::diagnostic::{Diagnostics, say};
 use crate::rocketmq::Version;
 
-pub(super) const CHECK: Check = Check::of_values(408, "accounts-unfit", run, "a file of accounts does not say who made it");
+pub(super) const CHECK: Check =
+    Check::of_values(408, "accounts-unfit", run, "a file of accounts does not say who made it");
 
 /// The first version whose brokers sign what they ask of each other.
 const OLDEST: Version = Version::new(5, 3, 0);

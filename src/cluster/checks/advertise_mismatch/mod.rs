@@ -9,8 +9,7 @@ use crate::cluster::model::{Brokers, Model, Road};
 use crate::diagnostic::{Diagnostics, say};
 use crate::values::Exposure;
 
-pub(super) const CHECK: Check =
-    Check::of_model(502, "advertise-mismatch", run);
+pub(super) const CHECK: Check = Check::of_model(502, "advertise-mismatch", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     model.brokers.iter().for_each(|brokers| check(model.road, brokers, diagnostics));

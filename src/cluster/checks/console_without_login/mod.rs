@@ -6,10 +6,9 @@
 
 use super::Check;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Diagnostics};
+use crate::diagnostic::Diagnostics;
 
-pub(super) const CHECK: Check =
-    Check::of_model(701, "console-without-login", run);
+pub(super) const CHECK: Check = Check::of_model(701, "console-without-login", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for console in model.consoles.iter().filter(|console| *console.is_outside && !console.is_guarded) {

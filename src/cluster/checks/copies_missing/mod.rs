@@ -9,7 +9,12 @@ use crate::cluster::Cluster;
 use crate::diagnostic::{Diagnostics, say};
 use crate::values::{Acknowledge, Mode};
 
-pub(super) const CHECK: Check = Check::of_values(404, "copies-missing", run, "manifests do not tell what was meant: members can stand in a file that nobody gave");
+pub(super) const CHECK: Check = Check::of_values(
+    404,
+    "copies-missing",
+    run,
+    "manifests do not tell what was meant: members can stand in a file that nobody gave",
+);
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (replicas, mode) = (&cluster.brokers.replicas, *cluster.mode);

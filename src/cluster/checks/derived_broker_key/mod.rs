@@ -12,7 +12,12 @@ use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::guard::only_if;
 use crate::values::Mode::{self, Controller, Dledger, Replicated};
 
-pub(super) const CHECK: Check = Check::of_values(304, "derived-broker-key", run, "nothing is derived in manifests: whoever wrote them says what each key is");
+pub(super) const CHECK: Check = Check::of_values(
+    304,
+    "derived-broker-key",
+    run,
+    "nothing is derived in manifests: whoever wrote them says what each key is",
+);
 
 /// Keys that `rmq` writes in every mode, with what to do instead.
 const DERIVED: &[(&str, &str)] = &[
@@ -74,4 +79,3 @@ fn judge(key: &str, mode: Mode) -> Option<(Sentence, &'static str)> {
     let message = say!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, modes.first()?.word(), mode.word());
     Some((message, "take it out, or choose the other mode before there is any data"))
 }
-

@@ -9,8 +9,7 @@ use crate::cluster::model::{Model, Road};
 use crate::diagnostic::{Diagnostics, say};
 use crate::values::Mode;
 
-pub(super) const CHECK: Check =
-    Check::of_model(301, "dledger-message-loss", run);
+pub(super) const CHECK: Check = Check::of_model(301, "dledger-message-loss", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     let subject = if model.road == Road::Values { "`mode: dledger`" } else { "a DLedger group" };

@@ -3,12 +3,13 @@
 //! Sources:
 //! - apache/rocketmq#2268: node port, listen port and container port of a broker must be equal.
 
-use super::ports::LEAST_STEP;
 use super::Check;
+use super::ports::LEAST_STEP;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check::of_values(505, "group-stride-too-small", run, "the ports of groups that will come stand in no manifest");
+pub(super) const CHECK: Check =
+    Check::of_values(505, "group-stride-too-small", run, "the ports of groups that will come stand in no manifest");
 
 /// In the network of its node a broker takes its port, the one above it and the two below. Members of one group have one port,
 /// and no two of them one node.

@@ -4,8 +4,8 @@
 //! - apache/rocketmq-operator#19 and apache/rocketmq-operator#84, brokers that were killed this way.
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
-use super::memory::{least, limit, mebibytes, need};
 use super::Check;
+use super::memory::{least, limit, mebibytes, need};
 use crate::cluster::model::{Container, Model};
 use crate::diagnostic::{Diagnostics, Severity, say};
 

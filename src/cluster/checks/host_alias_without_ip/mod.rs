@@ -11,7 +11,8 @@ use super::Check;
 use crate::cluster::{Advertised, Cluster};
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check::of_values(507, "host-alias-without-ip", run, "the API server refuses the Pod itself");
+pub(super) const CHECK: Check =
+    Check::of_values(507, "host-alias-without-ip", run, "the API server refuses the Pod itself");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let external = &cluster.external;

@@ -6,7 +6,7 @@
 
 use super::Check;
 use crate::cluster::model::{Model, Road};
-use crate::diagnostic::{Diagnostics};
+use crate::diagnostic::Diagnostics;
 use crate::values::PersistenceType;
 
 pub(super) const CHECK: Check = Check::of_model(602, "host-path", run);

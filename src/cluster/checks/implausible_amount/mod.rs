@@ -9,8 +9,7 @@ use crate::cluster::{Fact, Role};
 use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::settings::Quantity;
 
-pub(super) const CHECK: Check =
-    Check::of_model(313, "implausible-amount", run);
+pub(super) const CHECK: Check = Check::of_model(313, "implausible-amount", run);
 
 /// No container gets so many processors.
 const MOST_PROCESSORS: u64 = 256;

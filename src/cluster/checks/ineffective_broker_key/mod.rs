@@ -10,8 +10,7 @@ use crate::cluster::model::Model;
 use crate::diagnostic::{Diagnostics, say};
 use crate::values::Mode;
 
-pub(super) const CHECK: Check =
-    Check::of_model(305, "ineffective-broker-key", run);
+pub(super) const CHECK: Check = Check::of_model(305, "ineffective-broker-key", run);
 
 const KEYS: &[(&str, &str)] = &[
     ("flushDiskType", "a message is acknowledged when a majority has it, and each member flushes every 10 ms"),

@@ -13,7 +13,8 @@ use crate::diagnostic::{Diagnostic, Diagnostics, say};
 use crate::guard::only_if;
 use crate::values::Exposure;
 
-pub(super) const CHECK: Check = Check::of_values(202, "join-unfit", run, "manifests do not say which name servers are of another cluster");
+pub(super) const CHECK: Check =
+    Check::of_values(202, "join-unfit", run, "manifests do not say which name servers are of another cluster");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (mut seen, joined) = (BTreeSet::new(), &cluster.name_servers.joined);

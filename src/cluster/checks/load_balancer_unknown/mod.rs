@@ -6,11 +6,10 @@
 use super::Check;
 use crate::cluster::Advertised;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Diagnostics};
+use crate::diagnostic::Diagnostics;
 use crate::values::Exposure;
 
-pub(super) const CHECK: Check =
-    Check::of_model(508, "load-balancer-unknown", run);
+pub(super) const CHECK: Check = Check::of_model(508, "load-balancer-unknown", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     let balanced = model.brokers.iter().filter(|brokers| brokers.exposure == Exposure::LoadBalancer);

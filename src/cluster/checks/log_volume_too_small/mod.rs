@@ -3,13 +3,12 @@
 //! Sources:
 //! - Kubernetes documentation, "Volumes" (`emptyDir`, `sizeLimit`).
 
-use super::memory::mebibytes;
 use super::Check;
+use super::memory::mebibytes;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check =
-    Check::of_model(603, "log-volume-too-small", run);
+pub(super) const CHECK: Check = Check::of_model(603, "log-volume-too-small", run);
 
 const SMALLEST: u64 = 64 << 20;
 

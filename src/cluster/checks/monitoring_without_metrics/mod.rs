@@ -7,7 +7,8 @@ use super::Check;
 use crate::cluster::{Cluster, Fact, Metrics};
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check::of_values(409, "monitoring-without-metrics", run, "what watches a cluster can stand in other manifests");
+pub(super) const CHECK: Check =
+    Check::of_values(409, "monitoring-without-metrics", run, "what watches a cluster can stand in other manifests");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let monitoring = &cluster.monitoring;

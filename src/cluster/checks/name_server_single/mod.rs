@@ -6,10 +6,9 @@
 
 use super::Check;
 use crate::cluster::model::Model;
-use crate::diagnostic::{Diagnostics};
+use crate::diagnostic::Diagnostics;
 
-pub(super) const CHECK: Check =
-    Check::of_model(201, "name-server-single", run);
+pub(super) const CHECK: Check = Check::of_model(201, "name-server-single", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for replicas in model.name_servers.iter().filter(|replicas| ***replicas == 1) {

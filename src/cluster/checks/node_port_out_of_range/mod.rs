@@ -3,12 +3,17 @@
 //! Sources:
 //! - Kubernetes documentation, "Service" (type NodePort); KEP-3668 for the static band.
 
-use super::ports::node_ports;
 use super::Check;
+use super::ports::node_ports;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check = Check::of_values(503, "node-port-out-of-range", run, "the API server refuses the Service itself, and only it knows its range");
+pub(super) const CHECK: Check = Check::of_values(
+    503,
+    "node-port-out-of-range",
+    run,
+    "the API server refuses the Service itself, and only it knows its range",
+);
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;

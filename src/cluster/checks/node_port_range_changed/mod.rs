@@ -3,13 +3,14 @@
 //! Sources:
 //! - Kubernetes documentation, "kube-apiserver" (flag `--service-node-port-range`).
 
-use super::ports::needs_other_range;
 use super::Check;
+use super::ports::needs_other_range;
 use crate::cluster::{Cluster, DEFAULT_NODE_PORT_RANGE};
 use crate::diagnostic::{Diagnostics, say};
 use crate::settings::PortRange;
 
-pub(super) const CHECK: Check = Check::of_values(506, "node-port-range-changed", run, "the range of the API server stands in no manifest");
+pub(super) const CHECK: Check =
+    Check::of_values(506, "node-port-range-changed", run, "the range of the API server stands in no manifest");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;

@@ -3,14 +3,13 @@
 //! Sources:
 //! - Kubernetes documentation, "Resource Management for Pods and Containers".
 
-use super::memory::{limit, mebibytes, need};
 use super::Check;
+use super::memory::{limit, mebibytes, need};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check =
-    Check::of_model(307, "page-cache-starved", run);
+pub(super) const CHECK: Check = Check::of_model(307, "page-cache-starved", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for container in model.containers.iter().filter(|container| container.role == Role::Broker) {

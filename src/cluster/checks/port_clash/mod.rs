@@ -6,13 +6,14 @@
 
 use std::collections::BTreeMap;
 
-use super::ports::{LEAST_STEP, NodePort, node_ports, other_ports_of_pod};
 use super::Check;
+use super::ports::{LEAST_STEP, NodePort, node_ports, other_ports_of_pod};
 use crate::cluster::{Cluster, Fact, Metrics};
 use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::rocketmq::ports;
 
-pub(super) const CHECK: Check = Check::of_values(504, "port-clash", run, "the API server refuses the second Service itself");
+pub(super) const CHECK: Check =
+    Check::of_values(504, "port-clash", run, "the API server refuses the second Service itself");
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     services(cluster, diagnostics);

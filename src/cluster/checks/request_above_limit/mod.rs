@@ -7,8 +7,7 @@ use super::Check;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Diagnostics, say};
 
-pub(super) const CHECK: Check =
-    Check::of_model(308, "request-above-limit", run);
+pub(super) const CHECK: Check = Check::of_model(308, "request-above-limit", run);
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for resources in model.containers.iter().map(|container| &container.memory.resources) {

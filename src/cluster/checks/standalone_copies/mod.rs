@@ -8,7 +8,12 @@ use crate::cluster::Cluster;
 use crate::diagnostic::{Diagnostics, say};
 use crate::values::Mode;
 
-pub(super) const CHECK: Check = Check::of_values(403, "standalone-copies", run, "manifests do not tell what was meant: each Pod is a broker of its own");
+pub(super) const CHECK: Check = Check::of_values(
+    403,
+    "standalone-copies",
+    run,
+    "manifests do not tell what was meant: each Pod is a broker of its own",
+);
 
 fn run(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let replicas = &cluster.brokers.replicas;

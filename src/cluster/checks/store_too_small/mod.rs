@@ -4,8 +4,8 @@
 //! - RocketMQ 5.5.0, `store/.../DefaultMessageStore.java`, `CleanCommitLogService`: the last file is never deleted.
 //! - Kubernetes documentation, "Persistent Volumes", expanding claims.
 
-use super::memory;
 use super::Check;
+use super::memory;
 use crate::cluster::ConfigEntry;
 use crate::cluster::model::Model;
 use crate::diagnostic::{Diagnostics, say};

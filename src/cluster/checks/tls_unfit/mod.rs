@@ -11,7 +11,8 @@ use crate::diagnostic::{Diagnostics, say};
 use crate::rocketmq::Version;
 use crate::values::Mode;
 
-pub(super) const CHECK: Check = Check::of_values(412, "tls-unfit", run, "options of Java do not say who renews a certificate");
+pub(super) const CHECK: Check =
+    Check::of_values(412, "tls-unfit", run, "options of Java do not say who renews a certificate");
 
 /// The first version whose proxies take a renewed certificate.
 const OLDEST: Version = Version::new(5, 4, 0);

@@ -10,8 +10,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, Severity, nearest, sa
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{Absence, ConfigFile};
 
-pub(super) const CHECK: Check =
-    Check::of_model(302, "unknown-broker-key", run);
+pub(super) const CHECK: Check = Check::of_model(302, "unknown-broker-key", run);
 
 /// At most this many keys are reported: looking for a similar key compares each with all known ones.
 const FINDING_LIMIT: usize = 1000;

@@ -6,10 +6,15 @@
 
 use super::Check;
 use crate::cluster::{Advertised, Cluster};
-use crate::diagnostic::{Diagnostics};
+use crate::diagnostic::Diagnostics;
 use crate::values::{Exposure, PersistenceType};
 
-pub(super) const CHECK: Check = Check::of_values(501, "unpinned-address", run, "a volume can bind a Pod to its node, and it stands in no manifest of the Pod");
+pub(super) const CHECK: Check = Check::of_values(
+    501,
+    "unpinned-address",
+    run,
+    "a volume can bind a Pod to its node, and it stands in no manifest of the Pod",
+);
 
 const MOVES: &str = "brokers can move to other nodes, and clients are still sent to the old addresses";
 

@@ -10,8 +10,7 @@ use crate::cluster::model::Model;
 use crate::diagnostic::{Diagnostics, Gap, Sentence, Severity};
 use crate::values::Mode;
 
-pub(super) const CHECK: Check =
-    Check::of_model(406, "unproven-broker-key", run);
+pub(super) const CHECK: Check = Check::of_model(406, "unproven-broker-key", run);
 
 /// A setting with what it does to a group with copies.
 struct Risk {
