@@ -158,3 +158,17 @@ fn a_store_is_found_in_images_under_any_name() {
         assert_eq!(found, want, "{command}, {mounts}");
     }
 }
+
+#[test]
+fn a_claim_without_a_suffix_is_told_in_bytes() {
+    for (size, want) in [("10", "a volume of 10 B "), ("1Mi", "a volume of 1Mi "), ("2Gi", "a volume of 2Gi ")] {
+        let stream = format!(
+            "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: b}}\nspec:\n  template:\n    spec:\n      \
+             containers:\n      - image: apache/rocketmq:5.5.0\n        command: [sh, mqbroker]\n        \
+             volumeMounts: [{{name: store, mountPath: /home/rocketmq/store}}]\n  volumeClaimTemplates:\n  \
+             - {{metadata: {{name: store}}, spec: {{resources: {{requests: {{storage: '{size}'}}}}}}}}\n"
+        );
+        let told = told("RMQ604", stream).concat();
+        assert!(told.contains(want), "{size}: {told}");
+    }
+}

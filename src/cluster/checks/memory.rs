@@ -33,6 +33,7 @@ pub(super) fn size(bytes: u64) -> String {
     if bytes > 0 && bytes.is_multiple_of(1 << 30) { format!("{}Gi", bytes >> 30) } else { mebibytes(bytes) }
 }
 
+/// Rounds up to whole MiB. Less than one is told in bytes: somebody has forgotten the suffix, and must see that.
 pub(super) fn mebibytes(bytes: u64) -> String {
-    format!("{}Mi", bytes.div_ceil(1 << 20))
+    if bytes < 1 << 20 { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(1 << 20)) }
 }

@@ -23,7 +23,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let least = file_size(brokers.config.as_deref().unwrap_or_default()).saturating_mul(LEAST_FILES);
         let Some(size) = brokers.claim_size.as_ref().filter(|size| ***size < least) else { continue };
-        let (size_in_words, least) = (memory::size(**size), memory::size(least));
+        let (size_in_words, least) = (memory::size(**size), memory::size(least.max(1 << 20)));
         diagnostics.push(
             size.warning(CHECK.code, say!("a broker fills a volume of {} and then takes no more messages", size_in_words))
                 .note("RocketMQ never deletes the file that it writes, which grows to 1 GiB, so a volume that is full stays full")
