@@ -75,6 +75,16 @@ fn two_items_of_one_name_are_refused() {
         ),
         (r#"broker.groupOverrides={"0": {"storePath": "/tmp/"}}"#, "broker.groupOverrides.0.storePath"),
         (r#"broker.groupOverrides={"0": {"storePath": "/"}}"#, "broker.groupOverrides.0.storePath"),
+        (r#"broker.sidecars=[{"name": "coordinator", "image": "x"}]"#, "broker.sidecars[0].name"),
+        (
+            r#"broker.extraVolumeMounts=[{"name": "tmp", "mountPath": "/run/broker.conf"}]"#,
+            "broker.extraVolumeMounts[0].mountPath",
+        ),
+        (
+            r#"namesrv.join=["10.0.0.1:9876"],broker.sidecars=[{"name": "join", "image": "x"}]"#,
+            "broker.sidecars[0].name",
+        ),
+        (r#"namesrv.join=["10.0.0.1:9876"],toolbox.extraEnv=[{"name": "JOINED"}]"#, "toolbox.extraEnv[0].name"),
     ] {
         let outcome = render("values.yaml", "", Some(set), &[]);
         let paths: Vec<_> = outcome.diagnostics.iter().filter_map(|finding| finding.path.clone()).collect();

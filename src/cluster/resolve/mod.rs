@@ -78,8 +78,21 @@ impl<'a> Input<'a> {
 
 impl Cluster {
     /// Returns true when brokers need a container beside them: under controllers, or where replicas miss the offsets of consumers.
-    pub(crate) fn needs_coordinator(&self) -> bool {
+    fn needs_coordinator(&self) -> bool {
         *self.mode == Mode::Controller || (*self.mode == Mode::Replicated && self.version.replicas_miss_positions())
+    }
+
+    /// Returns true when that container is needed and not switched off.
+    pub(crate) fn has_coordinator(&self) -> bool {
+        self.needs_coordinator() && self.brokers.coordinator.enabled
+    }
+
+    /// Returns true when the config that a broker started with is mounted as a file of its own, for its probes to read.
+    ///
+    /// A config that is merged with a Secret is a copy already, which an init container has made.
+    pub(crate) fn keeps_own_config(&self) -> bool {
+        let is_merged = self.acl.is_some() || !self.brokers.config_secret.is_empty();
+        matches!(*self.mode, Mode::Controller | Mode::Replicated) && !is_merged
     }
 }
 

@@ -125,21 +125,37 @@ fn of_security(cluster: &Cluster, field: &'static str) -> Pod {
 pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for pod in PODS {
         let security = of_security(cluster, pod.field);
+        let joined: &[&str] = if pod.field == "toolbox" && is_joined(cluster) { &["JOINED"] } else { &[] };
         let mut check = |lists: &[&str], key: &str, reserved: &[&[&str]]| {
             check_names(input, pod.field, lists, key, &reserved.concat(), diagnostics);
         };
-        check(&["extraEnv"], "name", &[pod.env, security.env]);
+        check(&["extraEnv"], "name", &[pod.env, security.env, joined]);
         check(&["extraVolumes"], "name", &[pod.volumes, security.volumes, OF_ACCOUNTS]);
         check(&["extraVolumeMounts"], "mountPath", &[&mounts(cluster, &pod), security.mounts]);
-        check(&["initContainers", "sidecars"], "name", &[&[pod.container, "own-name"], OF_ACCOUNTS]);
+        check(
+            &["initContainers", "sidecars"],
+            "name",
+            &[&[pod.container, "own-name"], OF_ACCOUNTS, &helpers(cluster, &pod)],
+        );
     }
     store_paths(input, cluster, diagnostics);
+}
+
+fn is_joined(cluster: &Cluster) -> bool {
+    !cluster.name_servers.joined.is_empty()
+}
+
+/// Returns the containers that only the brokers of some clusters have beside them.
+fn helpers(cluster: &Cluster, pod: &Pod) -> Vec<&'static str> {
+    let all = [(cluster.has_coordinator(), "coordinator"), (is_joined(cluster), "join")];
+    all.into_iter().filter(|(is_there, _)| *is_there && pod.field == "broker").map(|(_, name)| name).collect()
 }
 
 fn mounts<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a str> {
     let groups = if pod.field == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
-    pod.mounts.iter().copied().chain(stores).chain([naming::JOINED_CONFIG_DIR]).collect()
+    let own_config = (pod.field == "broker" && cluster.keeps_own_config()).then_some("/run/broker.conf");
+    pod.mounts.iter().copied().chain(stores).chain(own_config).chain([naming::JOINED_CONFIG_DIR]).collect()
 }
 
 /// Reports each item of these lists whose `key` is a name of `rmq`, or of an earlier item.

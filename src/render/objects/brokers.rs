@@ -123,20 +123,18 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         OnConfigChange::Restart => checksum,
         OnConfigChange::Manual => Pairs::new(),
     };
-    if coordinator::is_there(cluster) {
+    if cluster.has_coordinator() {
         // `kubectl logs` and `exec` mean the broker.
         annotations.insert("kubectl.kubernetes.io/default-container".to_owned(), "broker".to_owned());
     }
     let (grace_period, anti_affinity) = (GRACE_PERIOD, *cluster.brokers.anti_affinity);
     let facts = PodFacts { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
-    // A config that is merged with a Secret is a copy already, which an init container has made.
-    let keeps_config = asks_script(group) && !credentials::joins_config(cluster, Role::Broker);
     let own = context! {
         headless => naming::headless(&name),
         config => naming::config(&name, kind(cluster)),
         replicas => *cluster.brokers.replicas,
-        keeps_config => keeps_config,
-        coordinator => subtree(sequence(coordinator::container(cluster, group, keeps_config))),
+        keeps_config => cluster.keeps_own_config(),
+        coordinator => subtree(sequence(coordinator::container(cluster, group))),
         is_raft => matches!(group.replication, Replication::Dledger(_)),
         logback_mount => logback::mount(cluster, Role::Broker),
         store => store::store(cluster, &group.store_path, &cluster.brokers.persistence.size),
@@ -154,7 +152,7 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
         ports: container_ports(group).into_iter().chain(OwnMetrics::of_group(cluster, group).port()).collect(),
         probes: Some((
             questions(cluster, group),
-            if coordinator::is_there(cluster) { &COORDINATED_TIMINGS } else { &TIMINGS },
+            if cluster.has_coordinator() { &COORDINATED_TIMINGS } else { &TIMINGS },
         )),
         before_stop: if matches!(group.replication, Replication::Controller) { HAND_OVER } else { &[] },
         ..server
@@ -188,6 +186,6 @@ fn questions(cluster: &Cluster, group: &BrokerGroup) -> Questions {
         return Questions::port(port.unwrap_or(group.copy_port));
     }
     let answers = port.map_or(Question::Command(ALIVE), Question::Port);
-    let alive = if coordinator::is_there(cluster) { Question::Command(coordinator::LIVES) } else { answers };
+    let alive = if cluster.has_coordinator() { Question::Command(coordinator::LIVES) } else { answers };
     Questions { started: answers, alive, ready: Question::Command(IN_SYNC) }
 }

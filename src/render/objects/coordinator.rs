@@ -13,18 +13,14 @@ const POSITIONS: &str = include_str!("../../../templates/positions.sh");
 /// The liveness probe of its broker: it prints why the broker must start anew, so that `kubectl describe` shows it.
 pub(super) const LIVES: &[&str] = &["sh", "-c", "! cat /tmp/must-restart 2> /dev/null"];
 
-pub(super) fn is_there(cluster: &Cluster) -> bool {
-    cluster.needs_coordinator() && cluster.brokers.coordinator.enabled
-}
-
 /// Returns its scripts. Brokers that an older `rmq` has rendered call them too, until they are replaced.
 pub(super) fn scripts(cluster: &Cluster) -> impl Iterator<Item = (&'static str, &'static str)> {
     let positions = cluster.version.replicas_miss_positions().then_some(("positions.sh", POSITIONS));
     [("coordinator.sh", SCRIPT)].into_iter().chain(positions)
 }
 
-pub(super) fn container(cluster: &Cluster, group: &BrokerGroup, has_own_config: bool) -> Option<yaml::Value> {
-    if !is_there(cluster) {
+pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::Value> {
+    if !cluster.has_coordinator() {
         return None;
     }
     let chosen = cluster.brokers.coordinator;
@@ -45,7 +41,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup, has_own_config: 
     ]);
     let mounts = [folder("config", CONFIG_DIR)]
         .into_iter()
-        .chain(has_own_config.then_some(own_config))
+        .chain(cluster.keeps_own_config().then_some(own_config))
         .chain([store::mount(cluster.brokers.persistence.r#type, &group.store_path), writable("tmp", "/tmp")])
         .chain(credentials::mount(cluster, Role::Broker));
     let env = Env::default().set("TZ", &cluster.timezone).field("POD_NAME", "metadata.name");

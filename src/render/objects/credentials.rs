@@ -34,7 +34,7 @@ pub(super) struct Credentials {
 }
 
 /// Returns true when a part reads a config file that is joined with a Secret.
-pub(super) fn joins_config(cluster: &Cluster, role: Role) -> bool {
+fn joins_config(cluster: &Cluster, role: Role) -> bool {
     match role {
         Role::Broker => cluster.acl.is_some() || !cluster.brokers.config_secret.is_empty(),
         _ => cluster.acl.is_some() && role == Role::Proxy,
