@@ -89,7 +89,11 @@ fn argo_cd_asks_before_it_deletes_brokers() {
 
 #[test]
 fn proxies_take_what_brokers_take() {
-    for (config, want) in [("", None), ("broker: {config: {maxMessageSize: 8388608}}\n", Some("8388608"))] {
+    for (config, want) in [
+        ("", None),
+        ("broker: {config: {maxMessageSize: 8388608}}\n", Some("8388608")),
+        ("broker: {config: {maxMessageSize: 5000000}, configUnchecked: {maxMessageSize: 9000000}}\n", Some("9000000")),
+    ] {
         let manifests = render_sound(&format!("proxy: {{enabled: true}}\n{config}"));
         let text = &one(&manifests.objects, "ConfigMap", "rocketmq-proxy-config").text;
         let line = text.lines().find_map(|line| line.trim().strip_prefix("\"maxMessageSize\": "));

@@ -61,6 +61,12 @@ pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> S
     properties::write(derived.into_iter().chain(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))))
 }
 
+/// Returns the number that the user gives a key of broker.conf; as in the file, `configUnchecked` wins.
+pub(super) fn number(cluster: &Cluster, key: &str) -> Option<u32> {
+    let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
+    config.rfind(|entry| entry.key.value == key)?.value.parse().ok()
+}
+
 fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> {
     let mut settings = BTreeMap::new();
     let of_mode: &[_] = match *cluster.mode {

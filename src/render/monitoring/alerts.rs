@@ -2,6 +2,7 @@
 
 use super::{Series, container_of_controllers};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
+use crate::render::broker_config::number;
 use crate::render::objects::CLAIM;
 use crate::settings::format;
 use crate::values::PersistenceType;
@@ -140,7 +141,8 @@ pub(super) fn disk_usage(cluster: &Cluster) -> Option<String> {
 }
 
 fn disk(cluster: &Cluster) -> Option<Alert> {
-    let refusing = refusing_ratio(cluster);
+    let (default, least, most) = REFUSING;
+    let refusing = number(cluster, "diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(least, most));
     let broker = naming::pod(&naming::broker_group(&cluster.release.name, 0), 0);
     let folder = cluster.groups.first().map_or("/", |group| &group.store_path);
     disk_usage(cluster).map(|usage| Alert {
@@ -157,13 +159,6 @@ fn disk(cluster: &Cluster) -> Option<Alert> {
         group: None,
         command: format!("{} exec {broker} -- df -h {folder}", kubectl(cluster)),
     })
-}
-
-fn refusing_ratio(cluster: &Cluster) -> u32 {
-    let (default, least, most) = REFUSING;
-    let settings = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
-    let mut own = settings.filter(|entry| entry.key.value == "diskSpaceWarningLevelRatio");
-    own.next_back().and_then(|entry| entry.value.parse().ok()).map_or(default, |ratio: u32| ratio.clamp(least, most))
 }
 
 /// A group that begins with old messages is behind at first, too: it has five minutes to catch up.

@@ -13,7 +13,7 @@ use super::{Object, Sink, credentials, network, tls, workload};
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::broker_config::ASKED_BY_READERS;
+use crate::render::broker_config::{ASKED_BY_READERS, number};
 use crate::render::own_metrics::OwnMetrics;
 use crate::render::subtree::{port_or_nothing, subtree};
 use crate::rocketmq::ports;
@@ -71,7 +71,7 @@ fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
             settings.extend(ACCOUNTS.iter().map(|(key, value)| ((*key).to_owned(), (*value).into())));
         }
         settings.extend(tls::proxy_settings(cluster));
-        settings.extend(largest_message(cluster).map(|bytes| (LARGEST_MESSAGE.to_owned(), bytes.into())));
+        settings.extend(number(cluster, LARGEST_MESSAGE).map(|bytes| (LARGEST_MESSAGE.to_owned(), bytes.into())));
     }
     for (key, value) in OwnMetrics::of(cluster).settings() {
         settings[key] = value.parse::<u16>().map_or_else(|_| value.clone().into(), Into::into);
@@ -82,11 +82,6 @@ fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
 /// How large a message may be, for brokers and for proxies: these know nothing of what brokers take, and refuse more than 4 MiB
 /// from clients that speak gRPC.
 const LARGEST_MESSAGE: &str = "maxMessageSize";
-
-fn largest_message(cluster: &Cluster) -> Option<u32> {
-    let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
-    config.find(|entry| entry.key.value == LARGEST_MESSAGE)?.value.parse().ok()
-}
 
 /// A proxy asks the brokers who may do what, with an account of its own.
 const ACCOUNTS: [(&str, &str); 6] = [
