@@ -85,6 +85,13 @@ fn files_that_do_not_fit_are_refused() {
 }
 
 #[test]
+fn a_comment_for_a_pull_request_says_what_is_not_known() {
+    let plan = Plan { unknown: vec!["whether a Service changes".into()], ..Plan::default() };
+    let comment = output::plan::markdown(&plan, Language::English);
+    assert_eq!(comment, "✅ **Nothing changes.**\n\nNot known: whether a Service changes.\n");
+}
+
+#[test]
 fn passwords_are_in_no_plan() {
     let values = |password: &str| format!("broker: {{configUnchecked: {{auditPassword: {password}}}}}");
     let plan = plan(&values("hunter2"), &values("correct-horse")).unwrap();

@@ -46,11 +46,12 @@ pub fn text(plan: &Plan, language: Language) -> String {
     } else {
         lines.pop();
     }
-    for unknown in &plan.unknown {
-        let unknown = said(unknown, language);
-        lines.push(UNKNOWN.with(language, &[unknown.trim_end_matches(['.', '。'])]));
-    }
+    lines.extend(plan.unknown.iter().map(|what| unknown(what, language)));
     lines.join("\n") + "\n"
+}
+
+fn unknown(what: &Sentence, language: Language) -> String {
+    UNKNOWN.with(language, &[said(what, language).trim_end_matches(['.', '。'])])
 }
 
 /// Returns what stands below an effect: to whom it happens, why, and what to do.
@@ -84,6 +85,7 @@ pub fn markdown(plan: &Plan, language: Language) -> String {
         lines.extend(details(effect, language).into_iter().map(|line| format!("  {line}")));
         lines.push("  ```".to_owned());
     }
+    lines.extend(plan.unknown.iter().map(|what| format!("\n{}", escaped(&unknown(what, language)))));
     lines.join("\n") + "\n"
 }
 
