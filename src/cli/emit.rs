@@ -22,7 +22,6 @@ pub(crate) struct Session {
     pub(crate) sources: Sources,
     /// What the texts are, as the library takes them.
     pub(crate) inputs: Vec<Input>,
-    /// Who called.
     pub(crate) caller: Caller,
     /// True when the call did its job, but exits with 1 because of what it found.
     pub(crate) is_denied: bool,

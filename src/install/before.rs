@@ -8,7 +8,6 @@ use crate::render::{UID, shell_word};
 use crate::settings::Said;
 use crate::values::PersistenceType;
 
-/// Returns these steps, in their order.
 pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
     let all = [
         node_port_range(cluster),

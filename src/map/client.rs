@@ -7,7 +7,6 @@ use super::said;
 use crate::cluster::reach::{Position, Verdict};
 use crate::settings::Language;
 
-/// Returns who it is.
 pub(super) fn who(client: &Client, picture: &Picture, language: Language) -> String {
     let name = match client.position {
         Position::Outside => said::OUTSIDE,

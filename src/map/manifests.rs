@@ -75,7 +75,6 @@ struct Scene<'a> {
     name: String,
     access: Option<&'a Access>,
     faults: &'a [Fault],
-    /// The names of all workloads.
     workloads: Vec<String>,
 }
 

@@ -49,7 +49,6 @@ pub struct Look {
 const COLOURS: &str = include_str!("colours.css");
 const SHAPES: &str = include_str!("shapes.css");
 
-/// A drawing and its size.
 struct Drawing {
     pen: Pen,
     width: i32,
@@ -63,7 +62,7 @@ pub fn svg(picture: &Picture, look: Look) -> String {
         Width::Narrow => narrow::draw(picture, look.language),
     };
     let (key, title) = (look.width.word(), said::TITLE.with(look.language, &[&picture.name]));
-    let mut pen = Pen::new();
+    let mut pen = Pen::default();
     pen.raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
          role=\"img\" aria-labelledby=\"{key}-title {key}-text\">"

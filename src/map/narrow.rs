@@ -33,7 +33,7 @@ pub(super) fn draw(picture: &Picture, language: Language) -> Drawing {
     }
     let bottom = panel.y;
     let height = bottom + around + 20;
-    let mut pen = Pen::new();
+    let mut pen = Pen::default();
     if picture.is_placed {
         pen.rect((10, top - 28), (340, height - top + 18), 10, "frame");
         pen.text((334, top - 10), said::KUBERNETES.text(language), "small quiet end");

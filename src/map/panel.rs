@@ -24,7 +24,8 @@ pub(super) struct Panel<'a> {
 
 impl<'a> Panel<'a> {
     pub(super) fn new(picture: &'a Picture, language: Language, y: i32) -> Self {
-        Self { picture, language, columns: picture.columns(), below: Pen::new(), pen: Pen::new(), above: Pen::new(), y }
+        let (below, pen, above) = (Pen::default(), Pen::default(), Pen::default());
+        Self { picture, language, columns: picture.columns(), below, pen, above, y }
     }
 
     /// Puts the panel, which begins at this corner, on a drawing.

@@ -10,10 +10,6 @@ pub(super) type Point = (i32, i32);
 pub(super) struct Pen(String);
 
 impl Pen {
-    pub(super) fn new() -> Self {
-        Self::default()
-    }
-
     pub(super) fn into_text(self) -> String {
         self.0
     }
@@ -126,7 +122,7 @@ mod tests {
 
     #[test]
     fn nothing_of_a_text_is_markup() {
-        let mut pen = Pen::new();
+        let mut pen = Pen::default();
         pen.text((1, 2), "<a b=\"c\">&", "");
         assert_eq!(pen.into_text(), "<text x=\"1\" y=\"2\">&lt;a b=&quot;c&quot;&gt;&amp;</text>");
     }

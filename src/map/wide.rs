@@ -13,7 +13,7 @@ const WIDTH: i32 = 800;
 const LEFT: i32 = 36;
 const ROOM: i32 = 728;
 const TOP: i32 = 56;
-/// What clients take above and below.
+/// The height of the clients, above the panel and below it.
 const CLIENTS: i32 = 108;
 const RIGHT: i32 = LEFT + ROOM - 14;
 
@@ -35,7 +35,7 @@ pub(super) fn draw(picture: &Picture, language: Language) -> Drawing {
     let bottom = panel.y;
     let low = bottom + 66;
     let height = bottom + 42 + if picture.clients.is_empty() { 0 } else { CLIENTS };
-    let mut pen = Pen::new();
+    let mut pen = Pen::default();
     if picture.is_placed {
         pen.rect((20, top - 36), (WIDTH - 40, height - top + 16), 10, "frame");
         pen.text((WIDTH - 36, top - 14), said::KUBERNETES.text(language), "quiet end");

@@ -35,27 +35,24 @@ pub struct Finding<'a> {
     pub edit: Option<Edit<'a>>,
     /// The texts above that have gaps: for those who say them in another language.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub sentences: Vec<Said<'a>>,
+    sentences: Vec<Said<'a>>,
 }
 
 /// A sentence with what stands in its gaps.
 #[derive(Debug, Serialize)]
-pub struct Said<'a> {
-    /// As it is said.
-    pub text: &'a str,
+struct Said<'a> {
+    text: &'a str,
     /// With `{}` for each gap.
-    pub template: &'a str,
-    /// What stands there.
-    pub gaps: Vec<Filling<'a>>,
+    template: &'a str,
+    gaps: Vec<Filling<'a>>,
 }
 
 /// What stands in a gap.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
-pub enum Filling<'a> {
+enum Filling<'a> {
     /// A name, a number, or what users wrote.
     Text(&'a str),
-    /// A sentence again.
     Sentence(Said<'a>),
 }
 

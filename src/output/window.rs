@@ -16,7 +16,6 @@ const LONGEST: usize = 8192;
 pub(super) struct Window {
     /// The number of the first line, from 1.
     pub(super) first_line: usize,
-    /// The lines.
     pub(super) text: String,
     /// The places in `text`, in the order in which they were asked for.
     pub(super) places: Vec<Range<usize>>,

@@ -23,7 +23,6 @@ pub(super) use crate::cli::io::is_stdin;
 /// The flags that set single values.
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
 
-/// Adds the arguments.
 pub(super) fn grammar(command: Command) -> Command {
     let name = "Name of the cluster; the names of all objects begin with it. Default: metadata.name in the values, or rocketmq";
     let values = "Values file, or - for stdin; repeat it to merge several, the last one wins";

@@ -90,7 +90,6 @@ pub(crate) fn is_interactive() -> bool {
     io::stdin().is_terminal() && stderr_is_terminal()
 }
 
-/// Returns true for a folder.
 pub(crate) fn is_folder(path: &Path) -> bool {
     std::fs::metadata(path).is_ok_and(|metadata| metadata.is_dir())
 }

@@ -8,7 +8,7 @@ use crate::diagnostic::{Diagnostics, say};
 use super::{reason, refuse};
 
 const ENDINGS: [&str; 5] = ["yaml", "yml", "json", "conf", "properties"];
-/// Folders that tools fill.
+/// Folders that build tools and package managers fill; they are skipped.
 const MADE: [&str; 3] = ["node_modules", "target", "vendor"];
 /// A folder with more files is refused.
 const MOST: usize = 10_000;

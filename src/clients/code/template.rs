@@ -16,13 +16,10 @@ pub(super) struct Context {
     pub(super) servers: Vec<String>,
     /// The same with `;` between them.
     pub(super) server_list: String,
-    /// The topic.
     pub(super) topic: String,
-    /// The group of consumers.
     pub(super) group: &'static str,
     /// Whether it signs in.
     pub(super) accounts: bool,
-    /// Whether it speaks TLS.
     pub(super) tls: bool,
     /// What to check when it fails, line by line.
     pub(super) advice: Vec<String>,

@@ -27,7 +27,7 @@ pub enum Zone {
     Reverse(String),
 }
 
-/// Each with its port.
+/// The schemes that a key may begin with, each with its default port.
 const TRANSPORTS: [(&str, &str); 7] = [
     ("tls", "853"),
     ("dns", "53"),
@@ -38,7 +38,7 @@ const TRANSPORTS: [(&str, &str); 7] = [
     ("unix", ""),
 ];
 
-/// A name of more bytes is none.
+/// The limits of DNS, in bytes.
 const LONGEST_NAME: usize = 255;
 const LONGEST_LABEL: usize = 63;
 

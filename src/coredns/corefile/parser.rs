@@ -36,7 +36,6 @@ struct Parser {
     end: usize,
     /// The word that is looked at; at the end of the file it stays the last one.
     current: Option<Token>,
-    /// The word before it.
     previous: Option<Token>,
     snippets: BTreeMap<String, Vec<Token>>,
     expansions: usize,

@@ -42,9 +42,9 @@ pub struct Distribution {
 enum NodeLocal {
     /// The resolver of the node, so that CoreDNS never sees the names.
     Bypasses,
-    /// The same, but it is told of hosts lines together with CoreDNS.
+    /// The same, but the distribution gives it the hosts lines of CoreDNS too.
     AnswersHosts,
-    /// CoreDNS; the words say where that is written.
+    /// CoreDNS; the text says where the distribution documents that.
     AsksCoreDns(Said),
 }
 
@@ -64,7 +64,6 @@ pub const ALL: [&Distribution; 10] = [
 
 /// What is to be printed.
 struct Order<'a> {
-    /// What the distribution is called.
     name: &'static str,
     cluster: &'a Access,
     strategy: Strategy,
@@ -73,7 +72,7 @@ struct Order<'a> {
     language: Language,
 }
 
-/// Where most texts go.
+/// The end of the heading for most distributions.
 const CORE_DNS: Said = Said("the CoreDNS of {}", "{} 的 CoreDNS");
 const APPLY: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 

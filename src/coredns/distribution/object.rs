@@ -8,7 +8,6 @@ pub(super) fn lines(lines: &[String]) -> Value {
     lines.iter().flat_map(|line| [line, "\n"]).collect::<String>().into()
 }
 
-/// Returns a value as a document.
 pub(super) fn document(value: Value) -> String {
     write::document(&Node::generated(value))
 }

@@ -41,7 +41,7 @@ pub enum Job {
     Remove,
 }
 
-/// What is found in a text that is no Corefile at all.
+/// The errors that a text gives which is not a Corefile at all.
 const UNREAD: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
 
 /// So many unknown words are named.

@@ -196,6 +196,7 @@ pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
     let result = done.value.as_ref();
     let lint = result.map(|done| done.lint(sources)).unwrap_or_default();
     let objects = result.map_or(&[][..], |done| &done.objects);
+    let (found, unsure) = result.map(|done| parts::entries(sources, &done.found)).unwrap_or_default();
     let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
     let expansions = result.iter().flat_map(|done| &done.expanded);
     let expanded =
@@ -203,9 +204,9 @@ pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
     let report = Entries {
         ok: result.is_some(),
         findings: json::findings(sources, &done.diagnostics),
-        found: result.iter().flat_map(|done| parts::entries(sources, &done.found)).collect(),
+        found,
         lint: json::findings(sources, &lint),
-        unsure: result.iter().flat_map(|done| parts::unsure_entries(sources, &done.found)).collect(),
+        unsure,
         expanded: expanded.collect(),
         added: objects.iter().flat_map(added).collect(),
         changed: objects.iter().flat_map(changes).collect(),

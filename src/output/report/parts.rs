@@ -77,28 +77,24 @@ struct Reason<'a> {
     column: Option<usize>,
 }
 
-pub(super) fn entries<'a>(sources: &Sources, found: &'a Found) -> Vec<PartEntry<'a>> {
+/// Returns the parts, and the containers whose part is unsure.
+pub(super) fn entries<'a>(sources: &Sources, found: &'a Found) -> (Vec<PartEntry<'a>>, Vec<PartEntry<'a>>) {
     let positions = Positions::of(sources, found);
-    let one = |(part, workload): (&'a Part, &'a Workload)| PartEntry {
+    let sure = |(part, workload): (&'a Part, &'a Workload)| PartEntry {
         role: Some(part.role.word()),
         object: ObjectEntry { identity: &workload.identity, template: workload.template.as_deref() },
         container: part.container.as_ref().map(|container| container.name.as_str()),
         version: part.image().and_then(Image::version).map(|version| version.to_string()),
         because: because(&positions, &part.evidence),
     };
-    parts(found).map(one).collect()
-}
-
-pub(super) fn unsure_entries<'a>(sources: &Sources, found: &'a Found) -> Vec<PartEntry<'a>> {
-    let positions = Positions::of(sources, found);
-    let one = |unsure: &'a Unsure| PartEntry {
+    let unsure = |unsure: &'a Unsure| PartEntry {
         role: None,
         object: ObjectEntry { identity: &unsure.identity, template: unsure.template.as_deref() },
         container: Some(&unsure.container),
         version: None,
         because: because(&positions, &unsure.evidence),
     };
-    found.unsure.iter().map(one).collect()
+    (parts(found).map(sure).collect(), found.unsure.iter().map(unsure).collect())
 }
 
 fn because<'a>(positions: &Positions<'_>, evidence: &'a [Evidence]) -> Vec<Reason<'a>> {

@@ -19,7 +19,7 @@ pub(in crate::render) struct Alert {
     pub(in crate::render) summary_zh: String,
     /// The broker group that it is about, if it is about one.
     pub(in crate::render) group: Option<String>,
-    /// The first thing to type.
+    /// The command to run first when the alert fires.
     pub(in crate::render) command: String,
 }
 

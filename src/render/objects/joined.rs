@@ -54,7 +54,7 @@ pub(super) fn scripts(cluster: &Cluster, component: Component) -> Option<Result<
     has_script(cluster, Role::Toolbox).then(|| network::config(Metadata::new(cluster, component, name), vec![file]))
 }
 
-/// Returns the volume with it.
+/// Returns the volume with that ConfigMap.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let source = mapping([("name", naming::toolbox(&cluster.release.name).into())]);
     has_script(cluster, role).then(|| mapping([("name", VOLUME.into()), ("configMap", source)]))

@@ -44,7 +44,6 @@ pub(super) enum Question {
 /// What the probes of a container ask.
 #[derive(Clone, Copy)]
 pub(super) struct Questions {
-    /// Whether it has started.
     pub(super) started: Question,
     /// Whether it may go on.
     pub(super) alive: Question,

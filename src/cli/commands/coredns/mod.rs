@@ -23,7 +23,6 @@ Examples:
     ..Subcommand::PLAIN
 };
 
-/// Returns `--strategy`.
 fn strategy(help: &'static str) -> Arg {
     flags::choice("strategy", "STRATEGY", Strategy::WORDS, help)
 }

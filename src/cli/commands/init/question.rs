@@ -58,7 +58,6 @@ pub(super) fn nodes(person: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String
     }
 }
 
-/// Asks for the registry.
 pub(super) fn registry(person: &mut dyn Dialogue) -> Result<String, Diagnostics> {
     ask(person, "\nRegistry that every image is pulled from, empty for Docker Hub: ", answer::registry)
 }
