@@ -36,7 +36,7 @@ Examples:
   {program} render -f values.yaml -n mq | kubectl apply --server-side -f -
 
 Exit codes: 0 success, possibly with warnings; 1 `lint` or `survives` found a problem; 2 failure, with nothing on stdout.",
-    grammar: |command| command.version(env!("CARGO_PKG_VERSION")),
+    grammar: |command| command.version(env!("CARGO_PKG_VERSION")).args(shared()),
     below: commands::ALL,
     ..Subcommand::PLAIN
 };
@@ -56,7 +56,7 @@ pub fn run(words: &[OsString], caller: Caller) -> u8 {
 
 /// Returns the grammar of all commands.
 pub(crate) fn root(program: &str) -> Command {
-    build(&ROOT, program, program).args(shared())
+    build(&ROOT, program, program)
 }
 
 /// Returns the grammar of a command. `typed` is what calls it, and `program` the same without its own word.
@@ -93,7 +93,10 @@ fn parse(program: &str, mut words: &[OsString]) -> Parsed {
         typed = format!("{typed} {}", inner.name);
         (command, words) = (inner, &words[1..]);
     }
-    let mut grammar = build(command, &program, &typed).args(shared());
+    let mut grammar = build(command, &program, &typed);
+    if command.name != ROOT.name {
+        grammar = grammar.args(shared());
+    }
     let mut matches = grammar.try_get_matches_from_mut(words)?;
     // Where a flag stands before the name of the command, clap has found the command.
     while let Some((name, inner)) = matches.remove_subcommand() {
