@@ -99,3 +99,65 @@ fn passwords_are_in_no_plan() {
         assert!(text.contains("auditPassword") && !text.contains("hunter2") && !text.contains("horse"), "{text}");
     }
 }
+
+/// A broker as somebody has written it by hand.
+const BY_HAND: &str = include_str!("plan/by-hand.yaml");
+
+/// Returns the plan for these replacements; the checksum makes the Pod restart.
+fn after(before: &str, edits: &[(&str, &str)]) -> Plan {
+    let edited = edits.iter().fold(before.replace("checksum: one", "checksum: two"), |text, (old, new)| {
+        assert!(text.contains(old), "{old}");
+        text.replace(old, new)
+    });
+    plan(before, &edited).unwrap()
+}
+
+#[test]
+fn messages_are_lost_when_their_folder_is_another_one() {
+    const CLAIM: &str = "persistentVolumeClaim: {claimName: one}";
+    const ROOT: &str = "storePathRootDir=/data/store";
+    let on = |source: &str| BY_HAND.replace(CLAIM, source);
+    let (node, share) = (on("hostPath: {path: /mnt/mq}"), on("nfs: {server: nas.example, path: /mq}"));
+    let by_script = BY_HAND.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
+    let old = BY_HAND.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
+    let old = old.replace("/data/store", "/home/rocketmq/other");
+    for (before, edits, is_lost) in [
+        (BY_HAND, &[("claimName: one", "claimName: two")][..], true),
+        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
+        (BY_HAND, &[("mountPath: /data", "mountPath: /data, subPath: mq")], true),
+        (BY_HAND, &[(CLAIM, "emptyDir: {}")], true),
+        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
+        (&node, &[("/mnt/mq", "/mnt/other")], true),
+        (&share, &[("nas.example", "other.example")], true),
+        (&by_script, &[("claimName: one", "claimName: two")], true),
+        // Before 4.9.2, `storePathRootDir` does not move the messages.
+        (&old, &[("4.9.0", "4.9.7")], true),
+        (BY_HAND, &[("name: data", "name: disk")], false),
+        (BY_HAND, &[("/data", "/var/mq")], false),
+        (
+            BY_HAND,
+            &[(ROOT, "storePathRootDir=/data/store/\n    storePathCommitLog=/data/store/commitlog,/data/more")],
+            false,
+        ),
+        (BY_HAND, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
+        // With a blank behind it, Java reads `true` as false.
+        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
+        (&node, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
+        (&share, &[("path: /mq", "path: /mq, readOnly: false")], false),
+        (&by_script, &[("name: data", "name: disk")], false),
+    ] {
+        let plan = after(before, edits);
+        let text = output::plan::text(&plan, Language::English);
+        assert_eq!(plan.effects.iter().any(|effect| effect.severity == Severity::Loss), is_lost, "{edits:?}: {text}");
+        assert!(!is_lost || !text.contains("no message is lost"), "{edits:?}: {text}");
+    }
+}
+
+#[test]
+fn passwords_in_manifests_of_others_are_in_no_plan() {
+    let plan = after(BY_HAND, &[("hunter2", "correct-horse")]);
+    for text in [output::plan::text(&plan, Language::English), output::plan::json(&plan)] {
+        assert!(["ADMIN_PASSWORD", "users.properties", "db-password"].iter().all(|name| text.contains(name)), "{text}");
+        assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
+    }
+}

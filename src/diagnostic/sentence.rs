@@ -87,6 +87,19 @@ impl Deref for Sentence {
     }
 }
 
+impl AsRef<str> for Sentence {
+    fn as_ref(&self) -> &str {
+        self
+    }
+}
+
+/// Programs compare it with texts: some fields had a `String` in the first release.
+impl PartialEq<&str> for Sentence {
+    fn eq(&self, other: &&str) -> bool {
+        self.as_str() == *other
+    }
+}
+
 impl fmt::Display for Sentence {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.english)

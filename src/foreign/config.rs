@@ -259,6 +259,11 @@ impl ConfigText {
     }
 }
 
+/// Reads a switch as Java does: with a blank behind `true` it is off.
+pub(super) fn is_true(value: &str) -> bool {
+    value.eq_ignore_ascii_case("true")
+}
+
 impl Found {
     /// Returns a config file.
     pub fn file(&self, id: FileId) -> Option<&ConfigText> {

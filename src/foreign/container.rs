@@ -1,15 +1,14 @@
 //! What one container of a Pod tells.
 
-use super::evidence::{Evidence, Weight};
+use super::evidence::{self, Evidence, Weight};
 use super::files::Files;
 use super::layout;
 use super::shell;
-use super::signs;
 use super::start::{Program, Start};
 use super::store;
 use super::variables::Variables;
 use super::volume::{self, Mount, Mounted, POD, Volume};
-use super::{Environment, Image, Variable, Workload};
+use super::{Environment, Image, ServicePort, TargetPort, Variable, Workload};
 use crate::cluster::naming::{CONFIG_DIR, JOINED_CONFIG_DIR};
 use crate::cluster::{Fact, Memory, Role};
 use crate::yaml::{FieldPath, Node, Value};
@@ -135,7 +134,7 @@ impl Container {
             evidence,
             targets,
         };
-        container.evidence = signs::of(&container, node, around);
+        container.evidence = evidence::in_container(&container, node, around);
         if container.image.as_ref().is_some_and(|image| image.is_official()) {
             container.start.through_entrypoint();
         }
@@ -161,6 +160,19 @@ impl Container {
             self.home = home.starts_with('/').then(|| home.to_owned());
         }
         self.asks_for_login |= role == Role::Console && asks_for_login(environment);
+    }
+
+    /// Returns its port of this name.
+    pub(crate) fn named_port(&self, name: &str) -> Option<u16> {
+        self.ports.iter().find(|(own, _)| own.as_deref() == Some(name)).map(|(_, number)| number.value)
+    }
+
+    /// Returns the port in it to which a port of a Service leads.
+    pub(crate) fn port_behind(&self, port: &ServicePort) -> Option<u16> {
+        match &port.target {
+            TargetPort::Number(number) => Some(*number),
+            TargetPort::Name(name) => self.named_port(name),
+        }
     }
 
     /// Returns true for an official image, and for a copy of one under the same name.

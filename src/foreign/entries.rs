@@ -1,11 +1,62 @@
 //! What config files set, line by line.
 
 use std::collections::BTreeSet;
+use std::ops::Deref;
 
+use super::config::is_true;
 use super::{Config, ConfigText, Found, Part};
 use crate::cluster::model::Known;
 use crate::cluster::{ConfigEntry, Fact};
 use crate::source::{Location, Sources, Span};
+
+/// The lines of config files, in order, and what a server makes of them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Entries(pub(crate) Vec<ConfigEntry>);
+
+impl Entries {
+    /// Returns the line of a key, as RocketMQ reads it: the last one counts.
+    pub(crate) fn get(&self, key: &str) -> Option<&ConfigEntry> {
+        self.0.iter().rfind(|entry| entry.key.value == key)
+    }
+
+    /// Returns every value of a key: the file of each Pod can have another.
+    pub(crate) fn all(&self, key: &'static str) -> impl Iterator<Item = &Fact<String>> {
+        self.0.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
+    }
+
+    pub(crate) fn says(&self, key: &str) -> Option<&str> {
+        self.get(key).map(|entry| entry.value.trim())
+    }
+
+    pub(crate) fn number(&self, key: &str) -> Option<u32> {
+        self.says(key)?.parse().ok()
+    }
+
+    /// Returns the line that switches something on.
+    pub(crate) fn switch(&self, key: &str) -> Option<&ConfigEntry> {
+        self.get(key).filter(|entry| is_true(&entry.value))
+    }
+
+    pub(crate) fn is_on(&self, key: &str) -> bool {
+        self.switch(key).is_some()
+    }
+
+    /// Returns true when controllers or Raft say who is the master, and how many copies count.
+    pub(crate) fn is_elected(&self) -> bool {
+        ELECTING.iter().any(|key| self.is_on(key))
+    }
+}
+
+impl Deref for Entries {
+    type Target = [ConfigEntry];
+
+    fn deref(&self) -> &[ConfigEntry] {
+        &self.0
+    }
+}
+
+/// The keys that let brokers elect their master.
+pub(crate) const ELECTING: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
 
 /// Returns what the config files of a part set: those of several Pods say mostly the same.
 ///
@@ -15,21 +66,20 @@ use crate::source::{Location, Sources, Span};
 /// # Errors
 ///
 /// Why the file is not known, as a clause.
-pub fn entries(found: &Found, sources: &Sources, part: &Part) -> Known<Vec<ConfigEntry>> {
-    let (files, is_template) = match &part.config {
-        Config::Files(files) => (files.as_slice(), false),
-        Config::None => return Ok(Vec::new()),
-        Config::Unknown(_) if !part.templates().is_empty() => (part.templates(), true),
-        Config::Unknown(why) => return Err(why.clone()),
-    };
+pub(crate) fn entries(found: &Found, sources: &Sources, part: &Part) -> Known<Entries> {
+    let (files, is_template) = (part.likely_files(), matches!(part.config, Config::Unknown(_)));
+    if let (Config::Unknown(why), []) = (&part.config, files) {
+        return Err(why.clone());
+    }
     let mut seen: BTreeSet<String> = BTreeSet::new();
     let is_open = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
     let all = files.iter().filter_map(|file| found.file(*file)).flat_map(|file| entries_of(sources, file));
-    Ok(all.filter(|one| !is_open(&one.value) && seen.insert(format!("{}={}", *one.key, *one.value))).collect())
+    let own = all.filter(|one| !is_open(&one.value) && seen.insert(format!("{}={}", *one.key, *one.value)));
+    Ok(Entries(own.collect()))
 }
 
 /// Returns what one config file sets.
-pub fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
+pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
     let text = &file.text;
     let lines = text.location.map(|whole| lines(sources, whole)).unwrap_or_default();
     let entry = |(line, key, value): (usize, String, String)| {

@@ -53,8 +53,7 @@ impl<'a> Files<'a> {
     pub(super) fn mounted(&self, container: &Container, workload: &Workload) -> Vec<&TellingFile> {
         let mut shown: Vec<Shown> = Vec::new();
         for mount in container.mounts.iter().chain(&container.prepared) {
-            let volume = workload.volumes.iter().find(|volume| volume.name == mount.volume);
-            for source in volume.into_iter().flat_map(Volume::config_maps) {
+            for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
                 let keys = source.shown(mount).map(|keys| keys.into_iter().map(str::to_owned).collect());
                 shown.push((workload.identity.namespace.clone(), source.name.clone(), keys));
             }

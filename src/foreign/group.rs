@@ -3,8 +3,9 @@
 use crate::diagnostic::{Sentence, say};
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::config::is_true;
 use super::volume::POD;
-use super::{Config, FileId, Found, Part, Role, Workload};
+use super::{Config, ELECTING, FileId, Found, Part, Role, Workload};
 
 /// Namespace and name of a group; no name where nothing tells it.
 type GroupKey = (Option<String>, Option<String>);
@@ -85,7 +86,12 @@ impl Found {
     /// # Errors
     ///
     /// Why the manifests do not tell it, as a clause.
-    pub fn group<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Sentence> {
+    pub fn group<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, String> {
+        self.group_of(workload).map_err(String::from)
+    }
+
+    /// As [`Self::group`], with a clause that is known in Chinese.
+    pub(crate) fn group_of<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Sentence> {
         if self.parts_of(workload).any(|part| matches!(part.role, Role::NameServer | Role::Controller)) {
             return Ok(vec![workload]);
         }
@@ -111,9 +117,7 @@ impl Found {
 
     /// Several Pods with one file are the same broker several times, unless they elect who is the master.
     fn is_one_broker(&self, broker: &Part, files: &[FileId]) -> bool {
-        let is_elected = ["enableControllerMode", "enableDLegerCommitLog"]
-            .iter()
-            .any(|key| self.common_setting(broker, key).is_some_and(|flag| flag.trim().eq_ignore_ascii_case("true")));
+        let is_elected = ELECTING.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
         files.len() == 1 && self.workload(broker).is_some_and(|workload| workload.count() > 1) && !is_elected
     }
 
@@ -170,10 +174,7 @@ impl Found {
     ///
     /// That holds for a file too that a script completes at the start of each Pod.
     fn lists_its_peers(&self, broker: &Part, workload: &Workload) -> bool {
-        let files: &[_] = match &broker.config {
-            Config::Files(files) => files,
-            _ => broker.templates(),
-        };
+        let files = broker.likely_files();
         let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
         let mut counts = files.iter().map(peers);
         let count = usize::try_from(workload.count()).ok();

@@ -82,6 +82,12 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
     labels
 }
 
+/// Returns true for an object that `rmq` has rendered: it is as its values want it, even where that looks like a mistake.
+pub(crate) fn is_rendered(object: &Node) -> bool {
+    let labels = object.get("metadata").and_then(|metadata| metadata.get("labels"));
+    labels.and_then(|labels| labels.get("app.kubernetes.io/managed-by")?.as_str()) == Some("rmq")
+}
+
 /// Returns true when all of these labels are there.
 pub fn includes(labels: &Labels, wanted: &Labels) -> bool {
     wanted.iter().all(|(key, value)| labels.get(key) == Some(value))

@@ -1,6 +1,6 @@
 //! The ports on which a part listens.
 
-use super::config::{Config, FileId};
+use super::config::{self, Config, FileId};
 use super::start::Program;
 use super::{Found, Part};
 use crate::cluster::{Listener, Role};
@@ -41,9 +41,8 @@ impl Found {
 }
 
 /// Returns the config file of one Pod.
-fn own_file(part: &Part, ordinal: u32) -> Option<FileId> {
-    let Config::Files(files) = &part.config else { return None };
-    match files.as_slice() {
+pub(super) fn own_file(part: &Part, ordinal: u32) -> Option<FileId> {
+    match part.files() {
         [shared] => Some(*shared),
         files => files.get(usize::try_from(ordinal).ok()?).copied(),
     }
@@ -61,7 +60,7 @@ fn number(value: Option<String>, default: u16) -> Option<u16> {
 }
 
 fn is_true(value: Option<String>) -> bool {
-    value.is_some_and(|text| text.eq_ignore_ascii_case("true"))
+    value.is_some_and(|text| config::is_true(&text))
 }
 
 fn broker(version: Option<Version>, get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {

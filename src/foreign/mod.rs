@@ -31,7 +31,6 @@ mod pinned;
 mod scaler;
 mod scripts;
 pub mod shell;
-mod signs;
 mod start;
 mod store;
 #[cfg(test)]
@@ -45,12 +44,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub use config::{Config, ConfigMap, ConfigText, FileId};
 pub use container::{Container, texts};
-pub use entries::{entries, entries_of};
+pub(crate) use entries::{ELECTING, Entries, entries, entries_of};
 pub use environment::{Environment, Variable, refers_to};
 pub use evidence::{Evidence, Sign};
 pub use finder::Finder;
 pub use group::{Membership, Spread};
 pub use index::Counted;
+pub(crate) use labels::is_rendered;
 pub use labels::{Expression, Labels, POD_NAME, Selector, includes};
 pub use large_group::LargeGroup;
 pub use listen::Listens;
@@ -153,7 +153,7 @@ impl Found {
         let (workload, container) = (self.workload(part)?, part.container.as_ref()?);
         let mut files = Vec::new();
         for mount in &container.mounts {
-            let volume = workload.volumes.iter().find(|volume| volume.name == mount.volume)?;
+            let volume = workload.volume(mount)?;
             if volume.source == volume::VolumeSource::Other {
                 return None;
             }
@@ -199,6 +199,11 @@ impl Part {
     pub fn templates(&self) -> &[FileId] {
         let is_unknown = matches!(self.config, Config::Unknown(_));
         if is_unknown && self.can_read_mounted { &self.mounted } else { &[] }
+    }
+
+    /// Returns the files that it reads, or else those that a script completes for it.
+    pub(crate) fn likely_files(&self) -> &[FileId] {
+        if let Config::Files(files) = &self.config { files } else { self.templates() }
     }
 
     /// Returns the image.

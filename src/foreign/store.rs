@@ -4,6 +4,8 @@
 //! next Pod finds them: a volume elsewhere may hold anything.
 
 use super::Image;
+use super::config::is_true;
+use super::listen::own_file;
 use super::volume::{self, Mount, POD, Volume, VolumeSource};
 use super::workload::Nodes;
 use super::{Config, Container, FileId, Found, Part, Role, Workload};
@@ -60,10 +62,13 @@ pub(super) fn user(node: &Node) -> Option<i64> {
 }
 
 /// A broker or a controller that is looked at, with what makes its Pods.
+#[derive(Clone, Copy)]
 struct Store<'a> {
     container: &'a Container,
     workload: &'a Workload,
     is_controller: bool,
+    /// The home of its user, where that is known.
+    home: Option<&'a str>,
 }
 
 impl Found {
@@ -73,7 +78,7 @@ impl Found {
         let is_controller = !self.runs_broker(part);
         only_if(!is_controller || self.runs_controller(part))?;
         let container = part.container.as_ref()?;
-        let store = Store { container, workload, is_controller };
+        let store = Store::of(container, workload, is_controller);
         let (files, is_known) = match &part.config {
             _ if part.role == Role::Proxy => (&[][..], false),
             Config::Files(files) => (files.as_slice(), true),
@@ -99,7 +104,12 @@ impl Found {
     /// # Errors
     ///
     /// Why the manifests do not tell it, as a clause.
-    pub fn store(&self, part: &Part) -> Result<(PersistenceType, Option<&Volume>), Sentence> {
+    pub fn store(&self, part: &Part) -> Result<(PersistenceType, Option<&Volume>), String> {
+        self.store_of(part).map_err(String::from)
+    }
+
+    /// As [`Self::store`], with a clause that is known in Chinese.
+    pub(crate) fn store_of(&self, part: &Part) -> Result<(PersistenceType, Option<&Volume>), Sentence> {
         let container = part.container.as_ref().ok_or("the operator makes its Pods")?;
         let workload = self.workload(part).ok_or("nothing makes its Pods")?;
         let (file, unknown) = match &part.config {
@@ -110,7 +120,7 @@ impl Found {
             Config::Unknown(why) => (part.templates().first(), Some(why)),
         };
         let setting = |key: &str| self.setting(*file?, key);
-        let store = Store { container, workload, is_controller: part.role != Role::Broker };
+        let store = Store::of(container, workload, part.role != Role::Broker);
         let folder = store.folders(setting).into_iter().next().flatten();
         let places = folder.clone().map_or_else(|| store.usual(), |folder| vec![folder]);
         let mount = places.iter().find_map(|place| volume::mount_of(&container.mounts, place));
@@ -130,10 +140,26 @@ impl Found {
         }
     }
 
+    /// Returns the folders in which a Pod keeps messages and offsets for the next one. Each is named by its disk and its
+    /// path there, so the same folder has the same name however a Pod calls and mounts its volume.
+    pub(crate) fn kept_folders(&self, part: &Part, ordinal: u32) -> Vec<String> {
+        let (Some(container), Some(workload)) = (&part.container, self.workload(part)) else { return Vec::new() };
+        let store = Store::of(container, workload, false);
+        let file = own_file(part, ordinal).or(part.templates().first().copied());
+        let folders = |home| Store { home: Some(home), ..store }.folders(|key| self.setting(file?, key));
+        let homes = store.home.map_or_else(|| vec![IMAGE_HOME.0, ROOT_HOME], |home| vec![home]);
+        let all = homes.into_iter().flat_map(folders).flatten();
+        let mut kept: Vec<String> = all.filter_map(|folder| store.on_disk(&folder, ordinal)).collect();
+        if kept.is_empty() && matches!(part.config, Config::Unknown(_)) {
+            kept.extend(self.likely_store(part).and_then(|mount| store.on_disk(&mount.path, ordinal)));
+        }
+        kept
+    }
+
     /// Returns a volume that stays and is mounted where the broker does not write, with the folder in which it does.
     pub fn misplaced<'a>(&self, part: &'a Part) -> Option<(&'a Mount, String)> {
         let (container, workload) = (part.container.as_ref()?, self.workload(part)?);
-        let store = Store { container, workload, is_controller: false };
+        let store = Store::of(container, workload, false);
         let file = part.files().first();
         let folder = store.folders(|key| self.setting(*file?, key)).into_iter().next()?;
         let is_known = !matches!(part.config, Config::Unknown(_)) && container.has_usual_home();
@@ -152,7 +178,7 @@ impl Found {
     /// Returns the only volume that can hold the messages of a broker, where its config file is not known.
     pub fn likely_store<'a>(&self, part: &'a Part) -> Option<&'a Mount> {
         let (container, workload) = (part.container.as_ref()?, self.workload(part)?);
-        let store = Store { container, workload, is_controller: false };
+        let store = Store::of(container, workload, false);
         let mut mounts = container.mounts.iter().filter(|mount| store.could_be_store(mount));
         let first = mounts.next()?;
         mounts.all(|other| other.volume == first.volume).then_some(first)
@@ -175,16 +201,8 @@ impl Found {
 
     /// Returns true for a controller, and for a name server with one in its process.
     fn runs_controller(&self, part: &Part) -> bool {
-        let files = match &part.config {
-            Config::Files(files) => files.as_slice(),
-            Config::None => &[],
-            Config::Unknown(_) => part.templates(),
-        };
-        let is_on = |file: &FileId| {
-            let flag = self.setting(*file, "enableControllerInNamesrv");
-            flag.is_some_and(|flag| flag.trim().eq_ignore_ascii_case("true"))
-        };
-        part.role == Role::Controller || (part.role == Role::NameServer && files.iter().any(is_on))
+        let is_on = |file: &FileId| self.setting(*file, "enableControllerInNamesrv").is_some_and(|flag| is_true(&flag));
+        part.role == Role::Controller || (part.role == Role::NameServer && part.likely_files().iter().any(is_on))
     }
 }
 
@@ -195,7 +213,7 @@ fn is_passing(kind: PersistenceType) -> bool {
 
 /// Returns what a mount is made of.
 fn kind<'a>(workload: &'a Workload, mount: &Mount) -> Result<(PersistenceType, Option<&'a Volume>), Sentence> {
-    let volume = workload.volumes.iter().find(|volume| volume.name == mount.volume);
+    let volume = workload.volume(mount);
     let kind = match volume.map(|volume| &volume.source) {
         Some(VolumeSource::Claim(_) | VolumeSource::Remote) => PersistenceType::Claim,
         Some(VolumeSource::HostPath(_)) if workload.nodes == Nodes::Chosen => PersistenceType::Local,
@@ -206,7 +224,26 @@ fn kind<'a>(workload: &'a Workload, mount: &Mount) -> Result<(PersistenceType, O
     Ok((kind, volume))
 }
 
-impl Store<'_> {
+impl<'a> Store<'a> {
+    fn of(container: &'a Container, workload: &'a Workload, is_controller: bool) -> Self {
+        Self { container, workload, is_controller, home: container.home.as_deref() }
+    }
+
+    /// Returns a folder of the container by the disk on which it lies; nothing where it goes with the Pod.
+    fn on_disk(&self, folder: &str, ordinal: u32) -> Option<String> {
+        let mount = volume::mount_of(&self.container.mounts, folder)?;
+        let volume = self.workload.volume(mount)?;
+        let disk = match &volume.source {
+            VolumeSource::Claim(Some(name)) => format!("claim/{name}"),
+            VolumeSource::Claim(None) => format!("claim/{}-{}", volume.name, self.workload.pod_name(ordinal)),
+            VolumeSource::HostPath(path) => format!("node/{path}"),
+            VolumeSource::Remote => format!("remote/{}", volume.address),
+            VolumeSource::ConfigMaps(_) | VolumeSource::EmptyDir | VolumeSource::Other => return None,
+        };
+        let (part, rest) = (mount.sub_path.as_deref().unwrap_or("."), volume::below(&mount.path, folder)?);
+        volume::absolute(&format!("/{disk}/{part}/{rest}"), None)
+    }
+
     /// Returns where the folder lies that nothing names: below the home of the official image, or of root.
     fn usual(&self) -> Vec<String> {
         let names: &[&str] = if self.is_controller { &CONTROLLER_STORES } else { &["store"] };
@@ -219,14 +256,14 @@ impl Store<'_> {
         let path = |key| setting(key).map(|path| path.trim().to_owned()).filter(|path| !path.is_empty());
         if self.is_controller {
             let kind = path("controllerType").unwrap_or_else(|| "DLedger".to_owned());
-            let home = || self.container.home.as_ref().map(|home| format!("{home}/{kind}Controller"));
+            let home = || self.home.map(|home| format!("{home}/{kind}Controller"));
             return vec![path("controllerStorePath").or_else(home)];
         }
-        let home = self.container.home.as_ref().map(|home| format!("{home}/store"));
+        let home = self.home.map(|home| format!("{home}/store"));
         let root = path("storePathRootDir").or_else(|| home.clone());
         let below = |folder: &Option<String>, name: &str| folder.as_ref().map(|folder| format!("{folder}/{name}"));
         let version = self.container.image.as_deref().and_then(Image::version);
-        let messages = if path("enableDLegerCommitLog").is_some_and(|flag| flag.eq_ignore_ascii_case("true")) {
+        let messages = if setting("enableDLegerCommitLog").is_some_and(|flag| is_true(&flag)) {
             let name = format!("dledger-{}", path("dLegerSelfId").unwrap_or_default());
             path("storePathDLedgerCommitLog").or_else(|| below(&root, &name))
         } else {
@@ -278,7 +315,7 @@ impl Store<'_> {
     }
 
     /// Returns what a store lies in whose folder is not known, where no volume can keep it for the next Pod.
-    fn only_passing_kind<'a>(&self, workload: &'a Workload) -> Option<(PersistenceType, Option<&'a Volume>)> {
+    fn only_passing_kind<'w>(&self, workload: &'w Workload) -> Option<(PersistenceType, Option<&'w Volume>)> {
         let mounts = self.container.mounts.iter().filter(|mount| self.could_be_store(mount));
         let mut kinds = mounts.filter_map(|mount| kind(workload, mount).ok());
         let Some(first) = kinds.next() else { return Some((PersistenceType::EmptyDir, None)) };
@@ -309,7 +346,7 @@ impl Store<'_> {
     }
 
     fn source(&self, mount: &Mount) -> Option<&VolumeSource> {
-        self.workload.volumes.iter().find(|volume| volume.name == mount.volume).map(|volume| &volume.source)
+        self.workload.volume(mount).map(|volume| &volume.source)
     }
 
     /// Returns true for a mount in which messages can lie.

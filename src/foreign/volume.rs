@@ -3,7 +3,7 @@
 use crate::cluster::Fact;
 use crate::settings::Quantity;
 use crate::source::Location;
-use crate::yaml::Node;
+use crate::yaml::{Mapping, Node};
 
 /// Stands for the name of the Pod in a text that each Pod of a workload completes for itself.
 pub const POD: char = '\u{e000}';
@@ -15,8 +15,12 @@ pub struct Volume {
     pub name: String,
     /// Where its files come from.
     pub source: VolumeSource,
-    /// What it holds, in bytes: of an emptyDir its limit, and of a claim what its template asks for.
-    pub size: Option<Fact<u64>>,
+    /// The limit of an `emptyDir`, in bytes.
+    pub size_limit: Option<Fact<u64>>,
+    /// What its claim asks for, in bytes.
+    pub claim_size: Option<Fact<u64>>,
+    /// What names a disk or a share outside of Kubernetes: its server and path, or its id.
+    pub address: String,
     /// Where it stands.
     pub location: Option<Location>,
 }
@@ -121,18 +125,17 @@ impl ConfigMapSource {
 
 /// Returns the volumes of a Pod, with those for which a StatefulSet makes claims.
 pub(super) fn volumes(object: &Node, pod: &Node) -> Vec<Volume> {
-    let list = |node: Option<&Node>| node.and_then(Node::as_sequence).unwrap_or_default().to_vec();
-    let templates = list(object.get("spec").and_then(|spec| spec.get("volumeClaimTemplates")));
+    let templates = object.get("spec").map_or(&[][..], |spec| spec.items("volumeClaimTemplates"));
     let claims = templates.iter().filter_map(|claim| {
         let name = claim.get("metadata")?.get("name")?.as_str()?.to_owned();
-        let size = claim.get("spec").and_then(claimed);
-        Some(Volume { name, source: VolumeSource::Claim(None), size, location: claim.location })
+        let (source, claim_size) = (VolumeSource::Claim(None), claim.get("spec").and_then(claimed));
+        Some(Volume { name, source, size_limit: None, claim_size, address: String::new(), location: claim.location })
     });
-    let own = list(pod.get("volumes"));
-    let own = own.iter().filter_map(|volume| {
+    let own = pod.items("volumes").iter().filter_map(|volume| {
         let name = volume.get("name")?.as_str()?.to_owned();
-        let size = size(volume, &["emptyDir", "sizeLimit"]);
-        Some(Volume { name, source: source(volume), size, location: volume.location })
+        let (source, size_limit) = (source(volume), size(volume, &["emptyDir", "sizeLimit"]));
+        let address = if source == VolumeSource::Remote { address(volume) } else { String::new() };
+        Some(Volume { name, source, size_limit, claim_size: None, address, location: volume.location })
     });
     // The API server lets a claim template win over a volume of the same name.
     claims.chain(own).collect()
@@ -178,6 +181,15 @@ fn source(volume: &Node) -> VolumeSource {
     }
 }
 
+/// Other fields do not count: the API server fills some in.
+fn address(volume: &Node) -> String {
+    const FIELDS: [&str; 10] =
+        ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
+    let sources = volume.as_mapping().into_iter().flat_map(Mapping::iter);
+    let words = sources.flat_map(|source| FIELDS.iter().filter_map(|field| source.value.get(field)?.as_word()));
+    words.map(|word| word + "/").collect()
+}
+
 /// Returns what is mounted in a container.
 pub fn mounts(container: &Node, expanded: impl Fn(&str) -> String) -> Vec<Mount> {
     let mounts = container.items("volumeMounts");
@@ -207,7 +219,7 @@ pub fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
 }
 
 /// Returns the rest of a path below a folder; empty for the folder itself.
-fn below<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
+pub(super) fn below<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
     let rest = path.strip_prefix(folder.trim_end_matches('/'))?;
     if rest.is_empty() { Some(rest) } else { rest.strip_prefix('/') }
 }

@@ -2,7 +2,7 @@
 
 use super::container::fact;
 use super::labels::{self, Labels, Selector};
-use super::volume::Volume;
+use super::volume::{Mount, Volume};
 use super::{Operated, Place, operated, pinned};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::Sentence;
@@ -142,6 +142,11 @@ impl Workload {
             operated,
             loss: None,
         }
+    }
+
+    /// Returns the volume that a container of its Pods mounts.
+    pub(crate) fn volume(&self, mount: &Mount) -> Option<&Volume> {
+        self.volumes.iter().find(|volume| volume.name == mount.volume)
     }
 
     /// Returns true when its Pods have names that stay, from `NAME-0` on.

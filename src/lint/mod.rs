@@ -13,7 +13,7 @@ mod server;
 mod settings;
 
 use crate::cluster::Role;
-use crate::diagnostic::Diagnostics;
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::foreign::{Config, ConfigText, Found};
 use crate::source::Sources;
 use crate::yaml::Node;
@@ -35,7 +35,7 @@ pub struct Judged {
     /// How many config files stand in `ConfigMaps` that nobody mounts.
     pub unmounted: usize,
     /// The brokers of whose config files nothing is known, each with the reason.
-    pub unseen: Vec<String>,
+    pub unseen: Vec<Sentence>,
 }
 
 /// Runs every rule on what was found in documents, and on the config files that lie beside them.
@@ -47,7 +47,7 @@ pub fn judge(found: &Found, sources: &Sources, documents: &[Node], files: &[(Rol
     let unmounted = scene.unmounted.iter().map(|map| map.files.len()).sum();
     let unknown = scene.of_role(Role::Broker).filter(|server| server.settings.extent == Extent::Unknown);
     let unseen = unknown.filter_map(|server| match &server.part.config {
-        Config::Unknown(why) => Some(format!("{}: {why}", server.workload.identity)),
+        Config::Unknown(why) => Some(say!("{}: {}", server.workload.identity, why)),
         _ => None,
     });
     Judged { findings: rules::run(&scene).into_iter().collect(), unmounted, unseen: unseen.collect() }

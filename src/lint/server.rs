@@ -4,7 +4,7 @@ use super::settings::Settings;
 use crate::cluster::Role;
 use crate::foreign::volume::{Mount, Volume};
 use crate::foreign::{
-    Call, Container, Environment, Found, Image, Part, Program, Scripts, ServicePort, TargetPort, Workload,
+    Call, Container, Environment, Found, Image, Part, Program, Scripts, ServicePort, Workload, is_rendered,
 };
 use crate::rocketmq::Version;
 use crate::source::{Location, Sources};
@@ -107,7 +107,7 @@ impl<'a> Server<'a> {
     }
 
     pub(super) fn volume(&self, mount: &Mount) -> Option<&'a Volume> {
-        self.workload.volumes.iter().find(|volume| volume.name == mount.volume)
+        self.workload.volume(mount)
     }
 
     /// Returns the `type` of a volume that is a path of the node.
@@ -126,17 +126,9 @@ impl<'a> Server<'a> {
         self.node.items("ports").iter().find_map(|port| port.get("hostPort"))
     }
 
-    /// Returns the port of its container that has a name.
-    pub(super) fn named_port(&self, name: &str) -> Option<u16> {
-        self.container.ports.iter().find(|(own, _)| own.as_deref() == Some(name)).map(|(_, number)| number.value)
-    }
-
     /// Returns the port of its Pod that a Service leads to.
     pub(super) fn target(&self, port: &ServicePort) -> Option<u16> {
-        match &port.target {
-            TargetPort::Number(number) => Some(*number),
-            TargetPort::Name(name) => self.named_port(name),
-        }
+        self.container.port_behind(port)
     }
 
     /// Returns true when a Deployment starts the next Pod before the old one has ended.
@@ -147,10 +139,4 @@ impl<'a> Server<'a> {
             && strategy.and_then(|strategy| strategy.get("type")?.as_str()) != Some("Recreate")
             && !matches!(surge.as_deref(), Some("0" | "0%"))
     }
-}
-
-/// Returns true for an object that `rmq` has rendered.
-pub(super) fn is_rendered(object: &Node) -> bool {
-    object.get("metadata").and_then(|own| own.get("labels")?.get("app.kubernetes.io/managed-by")?.as_str())
-        == Some("rmq")
 }

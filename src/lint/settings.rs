@@ -1,10 +1,11 @@
 //! A config file as its server reads it, and how much of it is known.
 
 use std::collections::BTreeMap;
+use std::ops::Deref;
 
 use crate::cluster::{ConfigEntry, Role};
-use crate::foreign::volume::{Mount, Volume, VolumeSource};
-use crate::foreign::{Config, ConfigText, Container, Found, Part, Scripts, entries, entries_of};
+use crate::foreign::volume::{Mount, Volume};
+use crate::foreign::{Config, ConfigText, Container, Entries, Found, Part, Scripts, entries, entries_of};
 use crate::rocketmq::keys::{self, ConfigFile};
 use crate::rocketmq::{Image, Version};
 use crate::source::Sources;
@@ -15,7 +16,7 @@ const MOST_LINES: usize = 2000;
 pub(super) struct Settings {
     pub(super) role: Role,
     pub(super) version: Option<Version>,
-    pub(super) entries: Vec<ConfigEntry>,
+    pub(super) entries: Entries,
     pub(super) extent: Extent,
     /// True when the rules about values have looked at its keys.
     pub(super) is_checked: bool,
@@ -39,12 +40,13 @@ impl Settings {
     pub(super) fn of_file(sources: &Sources, role: Role, text: &ConfigText) -> Self {
         let mut entries = entries_of(sources, text);
         entries.truncate(MOST_LINES);
-        Self { role, version: None, entries, extent: Extent::Whole, is_checked: false }
+        Self { role, version: None, entries: Entries(entries), extent: Extent::Whole, is_checked: false }
     }
 
     /// Takes what a part reads.
     pub(super) fn of_part(found: &Found, sources: &Sources, part: &Part, scripts: &Scripts) -> Self {
-        let (version, known) = (part.image().and_then(Image::likely_version), entries(found, sources, part));
+        let (version, known) =
+            (part.image().and_then(Image::likely_version), entries(found, sources, part).map(|all| all.0));
         let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
         let mut is_checked =
             part.role == Role::Broker && has_table && part.container.as_ref().is_some_and(Container::is_copy);
@@ -65,29 +67,7 @@ impl Settings {
             }
         };
         entries.truncate(MOST_LINES);
-        Self { role: part.role, version, entries, extent, is_checked }
-    }
-
-    /// Returns the line of a key, as RocketMQ reads it: the last one counts.
-    pub(super) fn get(&self, key: &str) -> Option<&ConfigEntry> {
-        self.entries.iter().rfind(|entry| entry.key.value == key)
-    }
-
-    pub(super) fn says(&self, key: &str) -> Option<&str> {
-        self.get(key).map(|entry| entry.value.trim())
-    }
-
-    pub(super) fn number(&self, key: &str) -> Option<u32> {
-        self.says(key)?.parse().ok()
-    }
-
-    pub(super) fn is_on(&self, key: &str) -> bool {
-        self.switch(key).is_some()
-    }
-
-    /// Returns the line that switches something on; with a blank behind `true` it does not.
-    pub(super) fn switch(&self, key: &str) -> Option<&ConfigEntry> {
-        self.get(key).filter(|entry| entry.value.eq_ignore_ascii_case("true"))
+        Self { role: part.role, version, entries: Entries(entries), extent, is_checked }
     }
 
     /// Returns true when it is sure that a key has no value.
@@ -108,13 +88,16 @@ impl Settings {
         self.extent == Extent::Whole
     }
 
-    /// Returns true when controllers or Raft say who is the master, and how many copies count.
-    pub(super) fn is_elected(&self) -> bool {
-        self.is_on("enableControllerMode") || self.is_on("enableDLegerCommitLog")
-    }
-
     pub(super) fn file(&self) -> ConfigFile {
         file_of(self.role)
+    }
+}
+
+impl Deref for Settings {
+    type Target = Entries;
+
+    fn deref(&self) -> &Entries {
+        &self.entries
     }
 }
 
@@ -162,10 +145,8 @@ fn role_by_variable(part: &Part, scripts: &Scripts) -> Vec<ConfigEntry> {
 fn origins(found: &Found, part: &Part, scripts: &Scripts) -> Option<String> {
     const SHIPPED: &str = "brokerClusterName brokerName brokerId brokerRole";
     let (container, workload) = (part.container.as_ref()?, found.workload(part)?);
-    let is_kept = |mount: &Mount| {
-        let source = workload.volumes.iter().find(|volume| volume.name == mount.volume).map(|volume| &volume.source);
-        mount.path.contains("conf") && source.is_some_and(VolumeSource::lasts)
-    };
+    let is_kept =
+        |mount: &Mount| mount.path.contains("conf") && workload.volume(mount).is_some_and(|it| it.source.lasts());
     let is_started = part.program().is_some() || scripts.started.is_some();
     if !is_started || container.environment.has_more || container.mounts.iter().any(is_kept) {
         return None;

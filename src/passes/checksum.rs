@@ -10,7 +10,7 @@ use super::{Context, Extent, Pass, Steps, pod};
 use crate::digest;
 use crate::documents::{Identity, Object};
 use crate::foreign::volume::{self, Mount, Volume};
-use crate::foreign::{ConfigMap, Place, Variables};
+use crate::foreign::{ConfigMap, Place, Variables, Workload};
 use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 
 pub(super) const PASS: Pass = Pass {
@@ -31,7 +31,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
     let mounts = mounts(&subject);
     let (mut maps, mut missing) = (Vec::new(), Vec::new());
-    for (name, keys) in mounted(&workload.volumes, &mounts) {
+    for (name, keys) in mounted(workload, &mounts) {
         match context.found.config_map(workload, name) {
             Some(map) => maps.push((map, keys)),
             None => missing.push(name),
@@ -97,11 +97,10 @@ fn mounts(subject: &Subject<'_>) -> Vec<Mount> {
 }
 
 /// Returns the `ConfigMaps` that the Pods mount, by name, with their keys.
-fn mounted<'a>(volumes: &'a [Volume], mounts: &[Mount]) -> BTreeMap<&'a str, Keys> {
+fn mounted<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, Keys> {
     let mut names: BTreeMap<&str, Keys> = BTreeMap::new();
     for mount in mounts {
-        let volume = volumes.iter().find(|volume| volume.name == mount.volume);
-        for source in volume.into_iter().flat_map(Volume::config_maps) {
+        for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
             let keys = names.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
             match (keys.as_mut(), source.shown(mount)) {
                 (Some(keys), Some(more)) => keys.extend(more.into_iter().map(str::to_owned)),

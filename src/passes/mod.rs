@@ -25,8 +25,7 @@ use crate::diagnostic::{Sentence, say};
 use memchr::memmem;
 
 use crate::documents::{self, Object};
-use crate::foreign::{Found, Part, Place, Workload};
-use crate::yaml::{FieldPath, Node};
+use crate::foreign::{Found, Part, Place, Workload, is_rendered};
 
 pub use checksum::Checksums;
 pub use config::Config;
@@ -130,7 +129,7 @@ pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
 /// Plans everything that these passes change in an object.
 pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> Plan {
     let mut plan = Plan::default();
-    let is_ours = is_ours(object);
+    let is_ours = is_rendered(object.node);
     for pass in passes.iter().filter(|pass| !(is_ours && pass.extent.is_hardening())) {
         plan.run(pass.name, object, |object, steps| {
             (pass.run)(context, object, steps);
@@ -142,12 +141,6 @@ pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>
         });
     }
     plan
-}
-
-/// What `rmq` rendered is as its values want it, and hardening gives way.
-fn is_ours(object: &Object<'_>) -> bool {
-    let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/managed-by"]);
-    object.node.at(&label).and_then(Node::as_str) == Some("rmq")
 }
 
 impl Extent {

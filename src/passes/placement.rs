@@ -64,7 +64,7 @@ fn missing<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a S
         let is_there = subject.workload.apart.iter().any(|rule| rule.covers(selector));
         return Ok(if is_there { Vec::new() } else { vec![selector] });
     }
-    let members = context.found.group(subject.workload)?;
+    let members = context.found.group_of(subject.workload)?;
     if members.iter().map(|member| member.count()).sum::<u32>() < 2 {
         return Err("there is one member, so there is nothing to keep apart".into());
     }

@@ -18,9 +18,6 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// So many Pods of a workload are compared.
-const MOST_PODS: u32 = 1000;
-
 /// Options by which Java opens ports of its own.
 const OPENING: [&str; 3] = ["-javaagent", "jmxremote", "jdwp"];
 
@@ -80,13 +77,7 @@ impl Outside<'_> {
 
     /// Returns the port of the Pods that a port of the Service leads to.
     fn target(&self, port: &ServicePort) -> Option<u16> {
-        let wanted = match &port.target {
-            TargetPort::Number(number) => return Some(*number),
-            TargetPort::Name(name) => name,
-        };
-        let containers = self.found.parts_of(self.workload).filter_map(|part| part.container.as_ref());
-        let mut ports = containers.flat_map(|container| &container.ports);
-        ports.find(|(name, _)| name.as_ref() == Some(wanted)).map(|(_, number)| number.value)
+        self.found.parts_of(self.workload).find_map(|part| part.container.as_ref()?.port_behind(port))
     }
 
     /// Returns what listens on a port of every Pod behind the Service; nothing when nobody does.
@@ -169,7 +160,7 @@ fn is_internal_name(port: &ServicePort) -> bool {
 }
 
 fn ordinals(workload: &Workload) -> Vec<u32> {
-    if workload.is_stateful() { (0..workload.count().min(MOST_PODS)).collect() } else { vec![0] }
+    if workload.is_stateful() { (0..workload.pods()).collect() } else { vec![0] }
 }
 
 /// Takes internal ports out of a Service.

@@ -106,10 +106,7 @@ impl Work<'_> {
 
     /// Returns a mount whose files outlive the Pod.
     fn store(&self) -> Option<&str> {
-        let lasts = |mount: &&Mount| {
-            let volume = self.subject.workload.volumes.iter().find(|volume| volume.name == mount.volume);
-            volume.is_some_and(|it| it.source.lasts())
-        };
+        let lasts = |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.lasts());
         self.container.mounts.iter().find(lasts).map(|mount| mount.path.as_str())
     }
 
@@ -186,7 +183,7 @@ impl Work<'_> {
 
     fn is_writable(&self, path: &str) -> bool {
         let Some(mount) = volume::mount_of(&self.container.mounts, path) else { return false };
-        let volume = self.subject.workload.volumes.iter().find(|volume| volume.name == mount.volume);
+        let volume = self.subject.workload.volume(mount);
         let holds = |source: &VolumeSource| source.lasts() || *source == VolumeSource::EmptyDir;
         !mount.is_read_only && volume.is_some_and(|volume| holds(&volume.source))
     }

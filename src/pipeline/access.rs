@@ -6,8 +6,8 @@ use crate::cluster::RequestedRelease;
 use crate::cluster::model::Road;
 use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{Advertised, Fact, Listener, Role};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code};
-use crate::foreign::{Found, Part, Service, Workload};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, Severity, code, say};
+use crate::foreign::{Config, Found, Part, Service, ServicePort, Workload};
 use crate::guard::only_if;
 use crate::source::Sources;
 use crate::values::{Exposure, Input};
@@ -15,7 +15,8 @@ use crate::values::{Exposure, Input};
 /// Returns how clients come into the cluster: the inputs are values, or manifests of anyone.
 ///
 /// # Diagnostics
-/// Those of [`super::known`] for values; for manifests whatever is wrong with an address.
+/// Those of [`super::known`] for values; for manifests whatever is wrong with an address, and RMQ063 for brokers whose
+/// addresses they do not tell.
 pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Access> {
     let files = match described(sources, inputs) {
         Ok(Described::Values(values)) => {
@@ -27,24 +28,55 @@ pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -
     let (found, findings) = lint::addresses(sources, &files);
     // What a cluster of manifests does not tell is as in one without any values.
     let plain = super::known(sources, &[], release).map(|cluster| Access::from(&cluster));
-    plain.try_map(|plain| of_manifests(&found, plain)).after(findings)
+    let access = plain.try_map(|plain| of_manifests(&found, plain));
+    let left_out = if access.value.is_some() { left_out(&found) } else { Diagnostics::new() };
+    access.after(left_out).after(findings)
 }
+
+/// Returns the brokers whose ports the manifests do not tell, each with the reason.
+fn untold(found: &Found) -> impl Iterator<Item = (&Workload, Sentence)> {
+    let brokers = found.parts.iter().filter(|part| part.role == Role::Broker && found.listens(part, 0).is_none());
+    brokers.filter_map(|part| {
+        let why = match &part.config {
+            Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
+            _ => "the config file of the broker does not tell its ports".into(),
+        };
+        Some((found.workload(part)?, why))
+    })
+}
+
+fn left_out(found: &Found) -> Diagnostics {
+    let finding = |(workload, why): (&Workload, Sentence)| {
+        let message = say!("{} is left out: these manifests do not tell its addresses", workload.identity);
+        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(workload.location).note(why).help(ASK_THEM)
+    };
+    untold(found).map(finding).collect()
+}
+
+const NO_BROKER: &str = "these manifests have no broker whose addresses are known";
+const ASK_THEM: &str = "`mqadmin clusterList` shows the addresses that running brokers tell clients";
 
 pub(super) fn of_manifests(found: &Found, plain: Access) -> Result<Access, Diagnostics> {
     let of = |role: Role| found.parts.iter().filter(move |part| part.role == role);
     let all = |role: Role| of(role).flat_map(|part| endpoints(found, part)).collect::<Vec<Endpoint>>();
     let brokers = all(Role::Broker);
     let Some(workload) = of(Role::Broker).find_map(|part| found.workload(part)) else {
-        let message = "these manifests have no broker whose addresses are known";
-        return Err(Diagnostic::error(code::NOT_THERE, message).help("give the manifests of the brokers too").into());
+        return Err(Diagnostic::error(code::NOT_THERE, NO_BROKER).help("give the manifests of the brokers too").into());
     };
+    // Whether clients outside get through depends on what such a broker tells them.
+    let is_open = |workload: &Workload| workload.is_on_host_network || found.outside_service(workload, 0).is_some();
+    if let Some((workload, why)) = untold(found).find(|(workload, _)| brokers.is_empty() && is_open(workload)) {
+        let found = Diagnostic::error(code::OUTCOME_UNKNOWN, NO_BROKER);
+        return Err(found.at(workload.location).note(why).help(ASK_THEM).into());
+    }
     let mut access = Access { road: Road::Manifests, ..plain };
     access.release.name.clone_from(&workload.identity.name);
     access.release.namespace = workload.identity.namespace.clone().unwrap_or_else(|| "default".to_owned());
-    let (advertise, exposure) = if workload.is_on_host_network {
-        (Advertised::Address, Exposure::HostNetwork)
-    } else if brokers.iter().any(|broker| broker.outside.is_none()) {
+    let is_shut = brokers.iter().any(|broker| broker.outside.is_none()) || untold(found).any(|(one, _)| !is_open(one));
+    let (advertise, exposure) = if is_shut {
         (Advertised::Service, Exposure::Inside)
+    } else if workload.is_on_host_network {
+        (Advertised::Address, Exposure::HostNetwork)
     } else {
         let is_balanced =
             found.outside_service(workload, 0).is_some_and(|service| service.kind.as_str() == "LoadBalancer");
@@ -56,7 +88,23 @@ pub(super) fn of_manifests(found: &Found, plain: Access) -> Result<Access, Diagn
     access.endpoints = all(Role::NameServer).into_iter().chain(brokers).collect();
     access.services = [all(Role::Controller), all(Role::Proxy), all(Role::Console)].concat();
     access.has_toolbox = false;
+    access.has_chosen_ports =
+        of(Role::NameServer).any(|part| node_door(found, part).is_some_and(|port| port.node_port.is_none()));
     Ok(access)
+}
+
+/// Returns the port of a Service by which every node leads to a part.
+fn node_door<'a>(found: &'a Found, part: &Part) -> Option<&'a ServicePort> {
+    let service =
+        found.outside_service(found.workload(part)?, 0).filter(|service| service.kind.as_str() == "NodePort")?;
+    let (_, main) = *found.listens(part, 0)?.first()?;
+    door(part, service, main)
+}
+
+/// Returns the port of a Service that leads to a port of a part.
+fn door<'a>(part: &Part, service: &'a Service, own: u16) -> Option<&'a ServicePort> {
+    let container = part.container.as_ref()?;
+    service.ports.iter().find(|port| container.port_behind(port) == Some(own))
 }
 
 /// Returns where the Pods of a part answer.
@@ -99,10 +147,7 @@ fn endpoint(found: &Found, part: &Part, workload: &Workload, ordinal: u32) -> Op
 
 /// Returns how clients outside reach a Pod, where its own word leads them there.
 fn outside(found: &Found, part: &Part, service: &Service, ordinal: u32, main: u16) -> Option<Outside> {
-    let door = service
-        .ports
-        .iter()
-        .find(|port| port.port == main || port.target == crate::foreign::TargetPort::Number(main))?;
+    let door = door(part, service, main)?;
     let is_node = service.kind.as_str() == "NodePort";
     let opened = if is_node { door.node_port.as_ref()?.value } else { door.port };
     let address = match part.role {
@@ -117,7 +162,8 @@ fn outside(found: &Found, part: &Part, service: &Service, ordinal: u32, main: u1
 /// Returns the same for a Pod in the network of its node, which needs no Service.
 fn on_node(found: &Found, part: &Part, workload: &Workload, ordinal: u32, main: u16) -> Option<Outside> {
     only_if(workload.is_on_host_network)?;
-    let address = told(found, part, ordinal).unwrap_or_else(|| Outside::NODE.to_owned());
+    let is_told = part.role == Role::Broker && found.pod_setting(part, ordinal, "brokerIP1").is_some();
+    let address = if is_told { told(found, part, ordinal)? } else { Outside::NODE.to_owned() };
     Some(Outside { name: None, at: workload.identity.name.clone(), address, port: u32::from(main), is_node: true })
 }
 

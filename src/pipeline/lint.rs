@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::expand::{self, OwnObject};
 use crate::cluster::model::Model;
 use crate::cluster::{Fact, RequestedRelease, Role, checks};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
 use crate::documents::{self, Document, Identity};
 use crate::foreign::{ConfigText, Finder, Found};
 use crate::lint::{self, Left};
@@ -24,6 +24,8 @@ pub struct Linted {
     pub seen: usize,
     /// Whose config keys could not be checked, each with the reason.
     pub unseen: Vec<String>,
+    /// The same as sentences that can be said in Chinese.
+    pub unseen_said: Vec<Sentence>,
     /// The files that have to become manifests first.
     pub left: Vec<(SourceId, Left)>,
     /// True when two of the files describe the same workload, so that they are not meant to run together.
@@ -49,12 +51,14 @@ pub(super) fn judged<'a>(sources: &'a Sources, files: &[SourceId]) -> Seen<'a> {
     let names: BTreeSet<&String> = files.iter().map(|(name, _)| name).collect();
     done.has_twins = names.len() < files.len();
     let unsure = if done.seen == 0 { found.unsure.iter() } else { [].iter() };
-    done.unseen.extend(unsure.map(|one| format!("{}: nothing tells what `{}` runs", one.identity, one.container)));
+    done.unseen_said
+        .extend(unsure.map(|one| say!("{}: {}", one.identity, say!("nothing tells what `{}` runs", one.container))));
     done.findings.extend(checks::judge(&model));
     let judged = lint::judge(&found, sources, &texts.trees, &texts.loose);
     done.findings.extend(judged.findings);
     done.seen += judged.unmounted;
-    done.unseen.extend(judged.unseen);
+    done.unseen_said.extend(judged.unseen);
+    done.unseen = done.unseen_said.iter().map(Sentence::to_string).collect();
     done.findings = lint::causes(&done.findings);
     done.findings.sort();
     Seen { done, found, texts }
@@ -240,7 +244,7 @@ impl<'a> Lint<'a, '_> {
         for object in documents::objects(node) {
             self.nameless.extend(lint::without_version(&object).into_iter().collect());
             if object.identity.group() == KUBEBLOCKS && document.content().contains("rocketmq") {
-                self.done.unseen.push(format!("{}: KubeBlocks makes its Pods", object.identity));
+                self.done.unseen_said.push(say!("{}: {}", object.identity, say!("KubeBlocks makes its Pods")));
             }
             match expand::own(&object) {
                 Ok(Some(OwnObject::Cluster)) => {

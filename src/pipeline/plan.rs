@@ -4,6 +4,7 @@ use super::described::manifests;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
 use crate::documents;
+use crate::foreign::is_rendered;
 use crate::plan::{self, Plan, Side};
 use crate::source::{SourceId, Sources};
 use crate::values::Input;
@@ -14,21 +15,10 @@ use crate::yaml::{FieldPath, Node};
 /// # Diagnostics
 /// Those of [`super::render()`] for values; RMQ064 when the two have nothing in common.
 pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
-    let mut found = Diagnostics::new();
-    let sides = read(sources, old, new, release, &mut found);
-    match sides {
-        Ok(plan) => Report::done(plan).after(found),
-        Err(error) => Report::failed(error),
-    }
+    read(sources, old, new, release).into()
 }
 
-fn read(
-    sources: &Sources,
-    old: &Input,
-    new: &Input,
-    release: &RequestedRelease,
-    found: &mut Diagnostics,
-) -> Result<Plan, Diagnostics> {
+fn read(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Plan, Diagnostics> {
     let files = |input: &Input| manifests(sources, std::slice::from_ref(input));
     let (before, after) = (files(old)?, files(new)?);
     // Values say nothing of where they are: manifests of the same cluster do.
@@ -54,8 +44,7 @@ fn read(
     if !old.has_servers() || !new.has_servers() || !old.meets(&new) {
         let message = "these two do not describe the same cluster, so nothing can be said about a change";
         let help = "give the manifests or values before and after the change, with the same name of the cluster";
-        found.push(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help));
-        return Err(std::mem::take(found));
+        return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());
     }
     Ok(plan::plan(&old, &new))
 }
@@ -66,13 +55,11 @@ fn release_of(sources: &Sources, file: SourceId) -> Option<RequestedRelease> {
     documents.iter().filter(|document| document.content().contains("rocketmq")).find_map(|document| {
         let node = document.read().ok()?;
         documents::objects(&node).into_iter().find_map(|object| {
-            let label = |name: &str| {
-                let path = FieldPath::from(["metadata", "labels"]).key(format!("app.kubernetes.io/{name}"));
-                object.node.at(&path).and_then(Node::as_str).map(str::to_owned)
-            };
-            let is_ours = label("managed-by").is_some_and(|by| by == "rmq") && object.identity.kind == "StatefulSet";
+            let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
+            let name = object.node.at(&label).and_then(Node::as_str).map(str::to_owned);
+            let is_ours = is_rendered(object.node) && object.identity.kind == "StatefulSet";
             let namespace = object.identity.namespace.clone();
-            is_ours.then(|| RequestedRelease { name: label("instance"), namespace, helm_namespace: None })
+            is_ours.then(|| RequestedRelease { name, namespace, helm_namespace: None })
         })
     })
 }

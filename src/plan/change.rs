@@ -128,6 +128,7 @@ impl Chosen {
             value => {
                 let word = match value {
                     Value::Float(number) => number.to_string(),
+                    Value::Uint(number) => number.to_string(),
                     _ => node.as_word().unwrap_or_default(),
                 };
                 let amount = AMOUNTS.contains(&key).then(|| Quantity::parse(&word)).flatten();
@@ -224,7 +225,9 @@ fn items(path: &str, old: &[Chosen], new: &[Chosen], changes: &mut Vec<Change>) 
 
 /// Returns a value for people: short, and without secrets.
 fn written(path: &str, value: &Chosen) -> String {
-    let key = path.rsplit(['.', '[']).next().unwrap_or_default();
+    // The value of a variable is as secret as its name says.
+    let variable = path.strip_suffix("].value").and_then(|path| path.rsplit_once('['));
+    let key = variable.map_or_else(|| path.rsplit(['.', '[']).next().unwrap_or(path), |(_, name)| name);
     match value {
         Chosen::Word(_) if secret::is_name(key) => MASK.to_owned(),
         Chosen::Word(word) => short(&hide(word, Text::Value)),
@@ -262,9 +265,13 @@ impl Change {
     }
 }
 
-/// Returns the first lines that a text has gained or, if there are none, has lost.
-pub(super) fn lines(old: &str, new: &str) -> Vec<String> {
+/// Returns the first lines that a file has gained or, if there are none, has lost.
+pub(super) fn lines(file: &str, old: &str, new: &str) -> Vec<String> {
     const MOST: usize = 5;
+    // In these, no word beside a password says that it is one. The second holds the logins of the dashboard.
+    if old != new && (secret::is_name(file) || file == "users.properties") {
+        return vec![format!("{file}: {MASK}")];
+    }
     let known: BTreeSet<&str> = old.lines().collect();
     let added = new.lines().filter(|line| !line.trim().is_empty() && !known.contains(line));
     let mut shown: Vec<String> = added.map(|line| short(&hide(line.trim(), Text::Lines))).collect();

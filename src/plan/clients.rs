@@ -8,10 +8,8 @@ use super::side::{Comparison, Pair, Side};
 use super::{Effect, Severity};
 use crate::cluster::Role;
 use crate::foreign::{Image, Part, Workload};
+use crate::guard::only_if;
 use crate::rocketmq::Version;
-
-/// From here on RocketMQ does nothing with `aclEnable`.
-const WITHOUT_ACL_FILE: Version = Version::new(5, 3, 3);
 
 /// Returns the addresses at which clients find name servers and proxies, each with its Service.
 fn addresses(side: &Side<'_>) -> BTreeSet<String> {
@@ -34,7 +32,7 @@ fn addresses(side: &Side<'_>) -> BTreeSet<String> {
 
 fn asks_for_accounts(side: &Side<'_>, part: &Part) -> bool {
     let Some(settings) = side.settings(part) else { return false };
-    let is_read = part.image().and_then(Image::version).is_none_or(|version| version < WITHOUT_ACL_FILE);
+    let is_read = part.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
     settings.is_on("authenticationEnabled") || (is_read && settings.is_on("aclEnable"))
 }
 
@@ -45,6 +43,7 @@ fn selects_nothing(sides: &Comparison<'_>, pair: &Pair<'_>) -> Option<Effect> {
         let is_fixed = own.changes.iter().any(|change| change.path.starts_with("spec.selector"));
         before.selects(old) && !after.selects(old) && is_fixed
     };
+    only_if(before.selector != after.selector)?;
     sides.workloads().find(is_refused)?;
     let message =
         "Nobody gets through to these Services: they look for labels that Kubernetes refuses to the Pods behind them";

@@ -1,5 +1,7 @@
 //! What Kubernetes makes of a change: what the API server refuses, and which Pods start anew.
 
+use std::collections::BTreeSet;
+
 use super::change::{Change, lines};
 use super::side::{Comparison, Pair};
 use super::{Effect, Severity, messages};
@@ -114,7 +116,7 @@ pub(super) fn called(identity: &Identity) -> String {
 }
 
 /// Returns what is changed in Pods, and in the files that they read; nothing where they stay as they are.
-fn reasons(sides: &Comparison<'_>, pair: &Pair<'_>, workload: &Workload) -> Option<Vec<String>> {
+fn reasons(sides: &Comparison<'_>, pair: &Pair<'_>, old: &Workload, new: &Workload) -> Option<Vec<String>> {
     let changes: Vec<&Change> = pair.changes.iter().filter(|change| change.is_in_pods()).collect();
     if changes.is_empty() {
         return None;
@@ -124,32 +126,31 @@ fn reasons(sides: &Comparison<'_>, pair: &Pair<'_>, workload: &Workload) -> Opti
         changes.into_iter().partition(|change| change.path.contains("checksum"));
     let mut reasons: Vec<String> = others.iter().map(|change| change.text()).collect();
     if !sums.is_empty() {
-        reasons.extend(files(sides, workload));
+        reasons.extend(files(sides, old, new));
     }
     Some(reasons)
 }
 
-/// Returns true when a workload mounts the `ConfigMap` of this name.
-fn mounts(workload: &Workload, name: &str) -> bool {
-    workload.volumes.iter().flat_map(Volume::config_maps).any(|source| source.name == name)
-}
-
 /// Returns what is new in the files of `ConfigMaps` that a workload mounts.
-fn files(sides: &Comparison<'_>, workload: &Workload) -> Vec<String> {
-    let mut files = Vec::new();
-    for map in sides.new.found.config_maps.iter().filter(|map| mounts(workload, &map.identity.name)) {
-        let old = sides.old.found.config_maps.iter().find(|old| old.identity.name == map.identity.name);
-        for entry in &map.entries {
+fn files(sides: &Comparison<'_>, old: &Workload, new: &Workload) -> Vec<String> {
+    let (mut files, mut seen) = (Vec::new(), BTreeSet::new());
+    for source in new.volumes.iter().flat_map(Volume::config_maps).filter(|source| seen.insert(&source.name)) {
+        let before = sides.old.found.config_map(old, &source.name);
+        let Some((before, after)) = before.zip(sides.new.found.config_map(new, &source.name)) else { continue };
+        for entry in &after.entries {
             // A new file is for a new Pod.
-            let before = old.and_then(|old| old.entries.iter().find(|other| other.key == entry.key));
-            files.extend(before.into_iter().flat_map(|before| lines(&before.text.value, &entry.text.value)));
+            let before = before.entries.iter().find(|other| other.key == entry.key);
+            files.extend(before.into_iter().flat_map(|before| lines(&entry.key, &before.text, &entry.text)));
         }
     }
     files
 }
 
 fn restart(sides: &Comparison<'_>, pair: &Pair<'_>, old: &Workload, new: &Workload) -> Option<Effect> {
-    let changes = reasons(sides, pair, new)?;
+    let changes = reasons(sides, pair, old, new)?;
+    if let Some(moved) = messages::moved(sides, old, new) {
+        return Some(moved.because(changes));
+    }
     let object = called(&new.identity);
     let waits = pair.new.chosen_word("spec.updateStrategy.type").is_some_and(|strategy| strategy == "OnDelete");
     if waits {
@@ -182,19 +183,18 @@ fn restart(sides: &Comparison<'_>, pair: &Pair<'_>, old: &Workload, new: &Worklo
 
 /// A config file changes, but the Pods that read it do not restart.
 fn unread(sides: &Comparison<'_>, pair: &Pair<'_>) -> Option<Effect> {
-    let name = &pair.new.identity.name;
-    let reads = |workload: &Workload| mounts(workload, name) && !workload.is_reloaded;
-    let old = sides.old.found.config_maps.iter().find(|map| map.identity.name == *name)?;
-    let new = sides.new.found.config_maps.iter().find(|map| map.identity.name == *name)?;
+    let (_, old) = sides.old.found.config_map_at(&pair.old.place)?;
+    let (_, new) = sides.new.found.config_map_at(&pair.new.place)?;
     let texts = |entry: &ConfigText| {
         let before = old.entries.iter().find(|before| before.key == entry.key);
-        lines(before.map_or("", |before| &before.text.value), &entry.text.value)
+        lines(&entry.key, before.map_or("", |before| &before.text.value), &entry.text.value)
     };
     let changes: Vec<String> = new.entries.iter().flat_map(texts).collect();
     if changes.is_empty() {
         return None;
     }
-    let (_, reader, _) = sides.workloads().find(|(_, new, pair)| reads(new) && !pair.is_restarted())?;
+    let mut readers = sides.new.found.mounting(&pair.new.identity).filter(|reader| !reader.is_reloaded);
+    let reader = readers.find(|reader| sides.pair(reader).is_some_and(|pair| !pair.is_restarted()))?;
     let message =
         say!("This counts only after the next restart of {}: nothing restarts it now", called(&reader.identity));
     let command = format!(

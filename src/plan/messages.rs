@@ -1,13 +1,11 @@
 //! What becomes of messages, and of sending.
 
 use super::kubernetes::called;
-use super::side::{Comparison, Object, Pair, Settings, Side};
+use super::side::{Comparison, Object, Pair, Side};
 use super::{Effect, Severity};
-use crate::cluster::model::Model;
-use crate::cluster::survival::{self, Loss, Messages, Sending};
+use crate::cluster::survival::{Messages, Sending};
 use crate::diagnostic::say;
-use crate::foreign::volume::mount_of;
-use crate::foreign::{Membership, Part, Workload};
+use crate::foreign::{ELECTING, Membership, Part, Workload};
 
 const BROKERS: &str = "Brokers restart one after another; sending pauses for about 2 s each time";
 const UNREAD: &str = "Messages that nobody has read yet stay on the disks of brokers that leave, and nobody gets them";
@@ -17,7 +15,7 @@ fn is_renamed(sides: &Comparison<'_>, old: &Workload, new: &Workload) -> bool {
     const NAMES: [(&str, &str); 2] = [("brokerClusterName", "DefaultCluster"), ("brokerName", "")];
     let settings = |side: &Side<'_>, workload: &Workload| side.settings(side.broker(workload)?);
     let (Some(before), Some(after)) = (settings(sides.old, old), settings(sides.new, new)) else { return false };
-    let is_other = |(key, usual): &(&str, &str)| before.get(key).unwrap_or(usual) != after.get(key).unwrap_or(usual);
+    let is_other = |(key, usual): &(&str, &str)| before.says(key).unwrap_or(usual) != after.says(key).unwrap_or(usual);
     [&before, &after].iter().all(|settings| settings.is_on("enableControllerMode")) && NAMES.iter().any(is_other)
 }
 
@@ -31,20 +29,15 @@ pub(super) fn restart(sides: &Comparison<'_>, old: &Workload, new: &Workload) ->
         return (Severity::Stop, message);
     }
     let is_at_once = new.identity.kind == "Deployment";
-    // All groups restart at the same time, each of them one broker after another.
-    let restarting = sides.workloads().filter(|(old, _, pair)| pair.is_restarted() && sides.old.broker(old).is_some());
-    let pods = restarting.map(|(old, ..)| if old.is_stateful() { old.pod_name(0) } else { old.identity.name.clone() });
-    let pods: Vec<String> = pods.collect();
-    let model = Model::of_manifests(&sides.old.found, sides.old.sources);
-    match survival::outcome(&model, &Loss::Named(pods)) {
-        Ok(outcome) if outcome.sending == Sending::Stops => {
+    match sides.during_restart() {
+        Some(outcome) if outcome.sending == Sending::Stops => {
             (Severity::Stop, "Sending stops while brokers restart; no message is lost")
         }
-        Ok(outcome) if outcome.messages != Messages::Kept => (
+        Some(outcome) if outcome.messages != Messages::Kept => (
             Severity::Restart,
             "Brokers restart one after another; what one of them holds waits until it is back, and clients send to the others",
         ),
-        Ok(_) if !is_at_once => (Severity::Restart, BROKERS),
+        Some(_) if !is_at_once => (Severity::Restart, BROKERS),
         _ => (Severity::Restart, "Brokers restart; these files do not say whether others take over meanwhile"),
     }
 }
@@ -54,7 +47,8 @@ pub(super) fn effects(sides: &Comparison<'_>) -> Vec<Effect> {
     let mut effects: Vec<Effect> = sides.gone.iter().filter_map(|object| leaving(sides, object)).collect();
     for (old, new, pair) in sides.workloads() {
         if let (Some(one), Some(other)) = (sides.old.broker(old), sides.new.broker(new)) {
-            effects.extend(moved(sides, (old, one), (new, other)));
+            // Where Pods restart, it is said in place of the restart.
+            effects.extend(if pair.is_restarted() { None } else { moved(sides, old, new) });
             effects.extend(fewer(sides, pair, (old, one), new));
             effects.extend(deleted_sooner(sides, one, other, new));
         }
@@ -91,53 +85,40 @@ fn leaving(sides: &Comparison<'_>, object: &Object) -> Option<Effect> {
     Some(Effect::new(Severity::Unread, UNREAD, object).help(help).guide("groups.md"))
 }
 
-/// A volume, the part of it, and the folder there.
-type Folder = (String, String, String);
-
-/// Returns where a broker has its messages, and whether they stay there when its Pod goes.
-fn place(side: &Side<'_>, part: &Part, settings: &Settings) -> Option<(Folder, bool)> {
-    let container = part.container.as_ref()?;
-    let root = match settings.get("storePathRootDir") {
-        Some(root) => root.to_owned(),
-        None => format!("{}/store", container.home.as_ref()?),
-    };
-    let (_, volume) = side.found.store(part).ok()?;
-    let volume = volume?;
-    let mount = mount_of(&container.mounts, &root).filter(|mount| mount.volume == volume.name)?;
-    let folder = root.strip_prefix(&mount.path).unwrap_or_default().trim_matches('/').to_owned();
-    Some(((volume.name.clone(), mount.sub_path.clone().unwrap_or_default(), folder), volume.source.lasts()))
-}
-
 /// Brokers that start with another store, or read the old one in another way.
-fn moved(sides: &Comparison<'_>, old: (&Workload, &Part), new: (&Workload, &Part)) -> Option<Effect> {
-    let (before, after) = (sides.old.settings(old.1)?, sides.new.settings(new.1)?);
-    let object = || called(&new.0.identity);
-    let is_other = |key: &&str| before.is_on(key) != after.is_on(key);
-    if ["enableDLegerCommitLog", "enableControllerMode"].iter().any(is_other) {
-        let message = "Messages are lost: brokers of another mode do not read what those of the old one have stored";
-        let help = "make a new cluster beside the old one, and let your applications move over";
-        return Some(Effect::new(Severity::Loss, message, object()).help(help).guide("move.md"));
-    }
-    let (one, had) = place(sides.old, old.1, &before)?;
-    let (message, help) = match place(sides.new, new.1, &after) {
-        Some((_, false)) | None if had && new.0.loss.is_some() => {
-            ("Messages are lost: the store no longer lies in a volume that stays", "keep the volume of the store")
+pub(super) fn moved(sides: &Comparison<'_>, old: &Workload, new: &Workload) -> Option<Effect> {
+    let (one, other) = (sides.old.broker(old)?, sides.new.broker(new)?);
+    let lost = |message: &str, help: &str| Effect::new(Severity::Loss, message, called(&new.identity)).help(help);
+    match (sides.old.settings(one), sides.new.settings(other)) {
+        (Some(before), Some(after)) if ELECTING.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
+            let message =
+                "Messages are lost: brokers of another mode do not read what those of the old one have stored";
+            let help = "make a new cluster beside the old one, and let your applications move over";
+            return Some(lost(message, help).guide("move.md"));
         }
-        Some((other, _)) if one != other => (
-            "Messages are lost: these brokers start with an empty store, and leave the old one where it was",
-            "keep the path of the store and its volume as they are",
-        ),
+        (Some(_), Some(_)) | (None, None) => {}
+        // The file that is not known can name the very folder that the other one names.
         _ => return None,
-    };
-    Some(Effect::new(Severity::Loss, message, object()).help(help))
+    }
+    let (_, after) = (0..old.pods().min(new.pods()))
+        .map(|pod| (sides.old.found.kept_folders(one, pod), sides.new.found.kept_folders(other, pod)))
+        .find(|(before, after)| before.iter().any(|folder| !after.contains(folder)))?;
+    if new.loss.is_some() && (old.loss.is_none() || after.is_empty()) {
+        return Some(lost(
+            "Messages are lost: the store no longer lies in a volume that stays",
+            "keep the volume of the store",
+        ));
+    }
+    Some(lost(
+        "Messages are lost: these brokers start with an empty store, and leave the old one where it was",
+        "keep the path of the store and its volume as they are",
+    ))
 }
 
 /// Messages are deleted by their age, whether somebody has read them or not.
 fn deleted_sooner(sides: &Comparison<'_>, old: &Part, new: &Part, workload: &Workload) -> Option<Effect> {
     const USUAL: u32 = 72;
-    let hours = |side: &Side<'_>, part: &Part| {
-        Some(side.settings(part)?.get("fileReservedTime").and_then(|hours| hours.parse::<u32>().ok()).unwrap_or(USUAL))
-    };
+    let hours = |side: &Side<'_>, part: &Part| Some(side.settings(part)?.number("fileReservedTime").unwrap_or(USUAL));
     let (before, after) = (hours(sides.old, old)?, hours(sides.new, new)?);
     let message =
         say!("Messages are deleted after {} hours instead of {}, those that nobody has read too", after, before);

@@ -1,12 +1,15 @@
 //! One side of a change: the objects of a cluster, and what there is of RocketMQ in them.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::change::{Change, Chosen, compare};
-use crate::cluster::{ConfigEntry, Role};
+use crate::cluster::Role;
+use crate::cluster::model::Model;
+use crate::cluster::survival::{self, Loss, Outcome};
 use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::documents::{self, Document, Identity};
-use crate::foreign::{Finder, Found, Part, Place, Workload, entries};
+use crate::foreign::{Entries, Finder, Found, Part, Place, Workload, entries};
 use crate::source::{SourceId, Sources};
 use crate::yaml::{FieldPath, Node};
 
@@ -90,7 +93,7 @@ impl<'a> Side<'a> {
     }
 
     pub(super) fn workload(&self, place: &Place) -> Option<&Workload> {
-        self.found.workloads.iter().find(|workload| workload.place == *place)
+        self.found.workload(self.found.parts_at(place).next()?)
     }
 
     /// Returns the broker among the parts of a workload.
@@ -99,8 +102,8 @@ impl<'a> Side<'a> {
     }
 
     /// Returns what the config files of a part set, if that is known.
-    pub(super) fn settings(&self, part: &Part) -> Option<Settings> {
-        entries(&self.found, self.sources, part).ok().map(Settings)
+    pub(super) fn settings(&self, part: &Part) -> Option<Entries> {
+        entries(&self.found, self.sources, part).ok()
     }
 
     pub(super) fn parts(&self, workload: &Workload) -> impl Iterator<Item = &Part> {
@@ -109,19 +112,6 @@ impl<'a> Side<'a> {
 
     fn instances(&self) -> BTreeSet<&str> {
         self.objects.iter().filter_map(|object| object.instance.as_deref()).collect()
-    }
-}
-
-/// The keys that the config files of a part set, in order.
-pub(super) struct Settings(Vec<ConfigEntry>);
-
-impl Settings {
-    pub(super) fn get(&self, key: &str) -> Option<&str> {
-        self.0.iter().rev().find(|entry| entry.key.value == key).map(|entry| entry.value.trim())
-    }
-
-    pub(super) fn is_on(&self, key: &str) -> bool {
-        self.get(key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
 }
 
@@ -147,6 +137,9 @@ pub(super) struct Comparison<'a> {
     pub(super) gone: Vec<&'a Object>,
     pub(super) added: Vec<&'a Object>,
     pub(super) unknown: Vec<Sentence>,
+    /// The numbers of the pairs by the places of their new objects.
+    numbers: BTreeMap<&'a Place, usize>,
+    during_restart: OnceCell<Option<Outcome>>,
 }
 
 impl<'a> Comparison<'a> {
@@ -158,7 +151,7 @@ impl<'a> Comparison<'a> {
         for object in &new.objects {
             by_name.entry(name(object)).or_default().push(object);
         }
-        let (mut both, mut gone, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let (mut both, mut gone, mut numbers) = (Vec::new(), Vec::new(), BTreeMap::new());
         let instances = new.instances();
         for object in &old.objects {
             let near = |other: &&&Object| {
@@ -171,7 +164,7 @@ impl<'a> Comparison<'a> {
                 // The API server has chosen these, and keeps them.
                 changes.retain(|change| !(old.is_live && change.new.is_none() && is_given(&change.path)));
                 changes.retain(|change| !matches!(change.path.as_str(), "apiVersion" | "metadata.namespace"));
-                seen.insert(&other.place);
+                numbers.insert(&other.place, both.len());
                 both.push(Pair { old: object, new: other, changes });
             } else if !old.is_live || object.instance.as_deref().is_some_and(|instance| instances.contains(instance)) {
                 // What an API server returns can belong to somebody else.
@@ -179,7 +172,7 @@ impl<'a> Comparison<'a> {
             }
         }
         let kinds: BTreeSet<&str> = old.objects.iter().map(|object| object.identity.kind.as_str()).collect();
-        let is_new = |object: &&Object| !seen.contains(&object.place);
+        let is_new = |object: &&Object| !numbers.contains_key(&object.place);
         let (added, unseen): (Vec<&Object>, Vec<&Object>) = new
             .objects
             .iter()
@@ -187,7 +180,25 @@ impl<'a> Comparison<'a> {
             .partition(|object| !old.is_live || kinds.contains(object.identity.kind.as_str()));
         let missing: BTreeSet<&str> = unseen.iter().map(|object| object.identity.kind.as_str()).collect();
         let unknown = missing.iter().map(|kind| say!("whether a {} changes: the first file has none", kind)).collect();
-        Self { old, new, both, gone, added, unknown }
+        Self { old, new, both, gone, added, unknown, numbers, during_restart: OnceCell::new() }
+    }
+
+    /// Returns a workload of the new side with what it was.
+    pub(super) fn pair(&self, workload: &Workload) -> Option<&Pair<'a>> {
+        self.both.get(*self.numbers.get(&workload.place)?)
+    }
+
+    /// Returns what is left while brokers restart: one Pod of each workload is away at the same time.
+    pub(super) fn during_restart(&self) -> Option<&Outcome> {
+        let outcome = || {
+            let restarting =
+                self.workloads().filter(|(old, _, pair)| pair.is_restarted() && self.old.broker(old).is_some());
+            let pods =
+                restarting.map(|(old, ..)| if old.is_stateful() { old.pod_name(0) } else { old.identity.name.clone() });
+            survival::outcome(&Model::of_manifests(&self.old.found, self.old.sources), &Loss::Named(pods.collect()))
+                .ok()
+        };
+        self.during_restart.get_or_init(outcome).as_ref()
     }
 
     /// Returns the workloads with a part of RocketMQ on both sides.

@@ -120,6 +120,10 @@ facts! {
     /// 5.1.1: `broker/.../BrokerStartup.java` derives it only when it is not above 0.
     reads_ha_listen_port: (5, 1, 1)..;
 
+    /// Returns true when `aclEnable` makes a broker read its accounts from `plain_acl.yml`; later ones take the key and do
+    /// nothing with it.
+    reads_acl_file: ..(5, 3, 3);
+
     /// Returns true when the reader of config files trims text values; numbers and booleans are never trimmed.
     ///
     /// 5.2.0: `common/.../MixAll.java`, `properties2Object`.

@@ -238,16 +238,42 @@ fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
         "  ports: [{name: clients, port: 9876}]",
         "  type: NodePort\n  ports: [{port: 9876, nodePort: 30876}]",
     );
+    let by_name = open
+        .replace("{port: 9876,", "{port: 80, targetPort: main,")
+        .replace("{containerPort: 9876}", "{name: main, containerPort: 9876}");
     let on_nodes = shut.replace("      containers:", "      hostNetwork: true\n      containers:");
     for (text, want) in [
         (by_proxy, "NODE:30080 (mq-proxy)"),
         (&shut, "cannot work\n  the name servers have no fixed port outside"),
         (&open, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
         (&on_nodes, "NODE:9876 (mq-namesrv)"),
+        (
+            &on_nodes.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"),
+            "leads to the proxies, not to brokers",
+        ),
+        (
+            &open.replace(", nodePort: 30876", ""),
+            "client:\n  NODE:PORT\n\nTCP connections that must be let through:\n  192.0.2.11",
+        ),
+        (&by_name, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
     ] {
         let answer = from_outside(text);
         assert!(answer.contains(want) && !answer.contains(".svc") && !answer.contains("resolve"), "{answer}");
     }
+}
+
+#[test]
+fn nothing_is_said_to_work_for_brokers_whose_addresses_are_not_known() {
+    let ask = |text: &str| rmq(["addresses", "-f", "-", "--from", "outside"]).stdin(text).run();
+    let by_script = include_str!("../lint/healthy-outside.yaml")
+        .replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", "[sh, /start.sh]");
+    let refusal = ask(&by_script).failure();
+    assert!(refusal.contains("RMQ063") && refusal.contains("its command starts no program"), "{refusal}");
+    // Without a Service before them, only the proxy can be meant for clients outside.
+    let answer =
+        ask(&by_script.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}"));
+    assert!(answer.stdout.contains("leads to the proxies"), "{}", answer.stdout);
+    assert!(answer.stderr.contains("mq-broker is left out"), "{}", answer.stderr);
 }
 
 #[test]

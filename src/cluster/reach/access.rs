@@ -32,6 +32,8 @@ pub struct Access {
     pub endpoints: Vec<Endpoint>,
     /// What else is connected to: controllers in Pods of their own, proxies, the console, and the metrics.
     pub services: Vec<Endpoint>,
+    /// True when Kubernetes chooses node ports of name servers, so that only the running cluster knows them.
+    pub has_chosen_ports: bool,
     /// True when there is a Pod for `mqadmin`.
     pub has_toolbox: bool,
     /// True when clients need an account.
@@ -76,6 +78,7 @@ impl From<&Cluster> for Access {
                 .chain(console(cluster))
                 .chain(metrics(cluster))
                 .collect(),
+            has_chosen_ports: false,
             has_toolbox: cluster.toolbox.is_some(),
             has_accounts: cluster.acl.is_some(),
             tls: match cluster.tls {

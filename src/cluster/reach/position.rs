@@ -148,10 +148,11 @@ impl Access {
         let endpoints = &self.endpoints;
         let (verdict, reason, remedy) = self.judge(position);
         let through: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
+        let known = through.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
         Reach {
             name_servers: distinct(servers(through).map(|server| dialled(server, position))),
             names: distinct(through.iter().filter_map(|endpoint| self.name(endpoint, position))),
-            connections: distinct(through.iter().map(|endpoint| self.connection(endpoint, position))),
+            connections: distinct(known.map(|endpoint| self.connection(endpoint, position))),
             ..Reach::new(position, verdict, reason, remedy)
         }
     }
@@ -168,7 +169,11 @@ impl Access {
         }
         let is_shut = servers(&self.endpoints).any(|server| server.outside.is_none());
         if self.road == Road::Manifests && is_shut && !position.is_in_cluster() {
-            return (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS));
+            return if self.has_chosen_ports {
+                (Works, sentences::NODES, Some(sentences::LOOK_PORT_UP))
+            } else {
+                (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS))
+            };
         }
         let has_domain = !self.external.domain.is_empty();
         let is_balanced = *self.external.exposure == Exposure::LoadBalancer;
@@ -280,6 +285,7 @@ fn servers(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoint> {
 fn dialled(server: &Endpoint, position: Position) -> String {
     match &server.outside {
         Some(Outside { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),
+        None if !position.is_in_cluster() => format!("{}:PORT", Outside::NODE),
         _ => format!("{}:{}", server.fqdn, server.port),
     }
 }

@@ -27,6 +27,11 @@ pub(super) const OPEN_SERVERS: Said = (
     "把它们的 Service 设为 `type: NodePort` 并指定 `nodePort`，或设为 `type: LoadBalancer`",
 );
 
+pub(super) const LOOK_PORT_UP: Said = (
+    "Kubernetes chooses `PORT`, the node port of the name servers: `kubectl get services` shows it, and it must be let through too",
+    "NameServer 的节点端口 `PORT` 由 Kubernetes 分配：用 `kubectl get services` 查看，该端口也需要放行",
+);
+
 pub(super) const FULL_NAMES: Said = (
     "brokers are advertised by the full names of their Pods, which the cluster DNS knows",
     "Broker 注册的是 Pod 的完整域名，集群 DNS 可以直接解析",

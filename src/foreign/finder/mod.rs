@@ -325,7 +325,7 @@ fn part(
 fn measure(workload: &mut Workload, claims: &Claims) {
     for volume in &mut workload.volumes {
         if let VolumeSource::Claim(Some(name)) = &volume.source {
-            volume.size = claims.get(&(workload.identity.namespace.clone(), name.clone())).cloned();
+            volume.claim_size = claims.get(&(workload.identity.namespace.clone(), name.clone())).cloned();
         }
     }
 }

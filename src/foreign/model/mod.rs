@@ -10,8 +10,8 @@ use std::net::Ipv4Addr;
 
 use lineup::Lineup;
 
-use super::volume::{self, VolumeSource};
-use super::{Config, FileId, Found, Image, Part, Service, Workload, entries};
+use super::volume;
+use super::{Config, Entries, FileId, Found, Image, Part, Service, Workload, entries};
 use crate::cluster::model::{
     Acknowledged, Brokers, Console, Container, Controllers, Group, Known, Member, Model, Proxies, Road, Team,
 };
@@ -80,7 +80,7 @@ impl Manifests<'_> {
 
     /// Controllers have a workload of their own, or run inside the name servers.
     fn controllers(&self, part: &Part) -> Option<Controllers> {
-        let is_embedded = || all(&self.config(part).unwrap_or_default(), "enableControllerInNamesrv").any(is_true);
+        let is_embedded = || self.config(part).is_ok_and(|config| config.is_on("enableControllerInNamesrv"));
         only_if(match part.role {
             Role::Controller => true,
             Role::NameServer => is_embedded(),
@@ -95,7 +95,7 @@ impl Manifests<'_> {
         if let Some(operated) = &workload.operated {
             return Ok(operated.store.clone());
         }
-        self.found.store(part).map(|(kind, volume)| {
+        self.found.store_of(part).map(|(kind, volume)| {
             fact(workload, kind, "spec.template.spec.volumes", volume.and_then(|volume| volume.location))
         })
     }
@@ -139,7 +139,7 @@ impl Manifests<'_> {
         });
         let version = version.map_err(Sentence::from);
         let (config, large_group) = (self.config(part), self.found.large_group(workload));
-        let members = if large_group.is_some() { Ok(vec![workload]) } else { self.found.group(workload) };
+        let members = if large_group.is_some() { Ok(vec![workload]) } else { self.found.group_of(workload) };
         let settings = settings(part, &config);
         let groups = self.lineup.groups(number);
         let own = groups.as_deref().unwrap_or_default();
@@ -160,7 +160,7 @@ impl Manifests<'_> {
             mode,
             version,
             advertised: config.clone().and_then(|config| advertised(&config)),
-            config,
+            config: config.map(|config| config.0),
             replicas: members.clone().map(|members| replicas(workload, count(&members))),
             anti_affinity: members.map(|members| {
                 let rule = large_group.map(|large_group| large_group.selector.as_ref());
@@ -187,7 +187,7 @@ impl Manifests<'_> {
         })
     }
 
-    fn config(&self, part: &Part) -> Known<Vec<ConfigEntry>> {
+    fn config(&self, part: &Part) -> Known<Entries> {
         entries(self.found, self.sources, part)
     }
 
@@ -198,12 +198,8 @@ impl Manifests<'_> {
     }
 
     fn claim_size(&self, part: &Part) -> Option<Fact<u64>> {
-        let likely = || {
-            let name = &self.found.likely_store(part)?.volume;
-            self.found.workload(part)?.volumes.iter().find(|volume| volume.name == *name)
-        };
-        let volume = self.found.store(part).map_or_else(|_| likely(), |(_, volume)| volume);
-        volume.filter(|volume| matches!(volume.source, VolumeSource::Claim(_)))?.size.clone()
+        let likely = || self.found.workload(part)?.volume(self.found.likely_store(part)?);
+        self.found.store_of(part).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
     }
 
     /// Returns the size of the volume in which name servers and brokers write their logs, where it has one.
@@ -211,10 +207,7 @@ impl Manifests<'_> {
         only_if(matches!(part.role, Role::NameServer | Role::Broker))?;
         let container = part.container.as_ref()?;
         let mount = volume::mount_of(&container.mounts, &format!("{}/logs", container.home.as_ref()?))?;
-        let volumes = &self.found.workload(part)?.volumes;
-        let volume = volumes.iter().find(|volume| volume.name == mount.volume);
-        // The kubelet ends a Pod for an emptyDir alone.
-        volume.filter(|volume| volume.source == VolumeSource::EmptyDir)?.size.clone()
+        self.found.workload(part)?.volume(mount)?.size_limit.clone()
     }
 
     fn console(&self, part: &Part) -> Option<Console> {
@@ -234,33 +227,27 @@ fn is_elsewhere(one: &Workload, other: &Workload) -> bool {
     one.node.is_some() && other.node.is_some() && one.node != other.node
 }
 
-/// Returns what the files of a workload say of a key, in their order.
-fn all<'a>(config: &'a [ConfigEntry], key: &'static str) -> impl Iterator<Item = &'a Fact<String>> {
-    config.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
-}
-
 /// Returns what a broker is told: by its config file, and by variables where a script or an image completes it.
-fn settings(part: &Part, config: &Known<Vec<ConfigEntry>>) -> Known<Vec<ConfigEntry>> {
+fn settings(part: &Part, config: &Known<Entries>) -> Known<Entries> {
     let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
     let told = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, part.told(key)?)));
     let told: Vec<ConfigEntry> = told.map(|(key, value)| ConfigEntry { key: fact(key), value: fact(value) }).collect();
     match config {
         Err(why) if told.is_empty() => Err(why.clone()),
         config => {
-            let file = config.iter().flatten();
+            let file = config.iter().flat_map(|config| config.iter());
             let file = file.filter(|entry| told.iter().all(|other| other.key.value != entry.key.value)).cloned();
-            Ok(file.chain(told.clone()).collect())
+            Ok(Entries(file.chain(told.clone()).collect()))
         }
     }
 }
 
 /// Returns how brokers stay equal, so many of which stand in for one another.
-fn mode(config: &[ConfigEntry], count: u32) -> Mode {
-    let is_on = |key| all(config, key).any(is_true);
-    let is_replica = all(config, "brokerRole").any(|role| role.trim() == "SLAVE");
+fn mode(config: &Entries, count: u32) -> Mode {
+    let is_replica = config.all("brokerRole").any(|role| role.trim() == "SLAVE");
     match () {
-        () if is_on("enableDLegerCommitLog") => Mode::Dledger,
-        () if is_on("enableControllerMode") => Mode::Controller,
+        () if config.is_on("enableDLegerCommitLog") => Mode::Dledger,
+        () if config.is_on("enableControllerMode") => Mode::Controller,
         () if is_replica || count > 1 => Mode::Replicated,
         () => Mode::Standalone,
     }
@@ -290,13 +277,13 @@ fn team(found: &Found, workloads: &[&Workload]) -> Team {
 
 /// `BrokerController`, `DefaultMessageStore` and `CommitLog` of 4.9.7 and 5.5.0: a synchronous master of 4 waits for one
 /// replica, one of 5 for as many as `inSyncReplicas` says.
-fn acknowledged(config: &[ConfigEntry], mode: Mode, members: u32, is_v5: Known<bool>) -> Known<Acknowledged> {
-    let number = |key| all(config, key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
-    let is_synchronous = all(config, "brokerRole").any(|role| role.trim() == "SYNC_MASTER");
+fn acknowledged(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<Acknowledged> {
+    let number = |key| config.all(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
+    let is_synchronous = config.all("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
     let majority = members / 2 + 1;
     Ok(match mode {
         Mode::Dledger => Acknowledged { needs: majority, holders: majority },
-        Mode::Controller if all(config, "allAckInSyncStateSet").any(is_true) => {
+        Mode::Controller if config.is_on("allAckInSyncStateSet") => {
             Acknowledged { needs: number("minInSyncReplicas"), holders: members }
         }
         Mode::Controller => {
@@ -312,18 +299,14 @@ fn acknowledged(config: &[ConfigEntry], mode: Mode, members: u32, is_v5: Known<b
     })
 }
 
-fn is_true(flag: &Fact<String>) -> bool {
-    flag.trim().eq_ignore_ascii_case("true")
-}
-
 /// Returns the group of a workload whose files share one name.
-fn group(workload: &Workload, config: &[ConfigEntry]) -> Option<Group> {
-    let mut names = all(config, "brokerName");
+fn group(workload: &Workload, config: &Entries) -> Option<Group> {
+    let mut names = config.all("brokerName");
     let name = names.next().filter(|_| names.next().is_none())?.clone();
     let mode = mode(config, 0);
     let is_raft = mode == Mode::Dledger;
     let mut ids: Vec<String> =
-        all(config, if is_raft { "dLegerSelfId" } else { "brokerId" }).map(|id| id.trim().to_owned()).collect();
+        config.all(if is_raft { "dLegerSelfId" } else { "brokerId" }).map(|id| id.trim().to_owned()).collect();
     match mode {
         Mode::Dledger => {}
         // The controllers give out the ids, whatever the files say.
@@ -337,14 +320,14 @@ fn group(workload: &Workload, config: &[ConfigEntry]) -> Option<Group> {
         registry: registry(workload, config),
         name,
         members: ids.into_iter().map(|id| Member { id, address: address() }).collect(),
-        peers: all(config, "dLegerPeers").next().filter(|_| is_raft).cloned(),
+        peers: config.all("dLegerPeers").next().filter(|_| is_raft).cloned(),
         repeated: None,
     })
 }
 
 /// Returns in whose books the brokers stand: each cluster that asks the same name servers counts.
-fn registry(workload: &Workload, config: &[ConfigEntry]) -> String {
-    let says = |key: &'static str| all(config, key).next().map(|value| value.trim().to_owned());
+fn registry(workload: &Workload, config: &Entries) -> String {
+    let says = |key: &'static str| config.all(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;
     match says("namesrvAddr").filter(|list| !list.is_empty()) {
         // A short name is another one in each namespace.
@@ -354,8 +337,8 @@ fn registry(workload: &Workload, config: &[ConfigEntry]) -> String {
     }
 }
 
-fn advertised(config: &[ConfigEntry]) -> Known<Fact<Advertised>> {
-    let host = all(config, "brokerIP1").next().cloned();
+fn advertised(config: &Entries) -> Known<Fact<Advertised>> {
+    let host = config.all("brokerIP1").next().cloned();
     let host = host.ok_or("no config file sets `brokerIP1`, so that clients are told the address of the Pod")?;
     let is_of_service = host.ends_with(".svc") || host.contains(".svc.");
     Ok(host.with(match host.parse::<Ipv4Addr>() {

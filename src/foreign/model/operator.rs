@@ -25,7 +25,7 @@ pub(super) fn brokers(workload: &Workload, operated: &Operated) -> Brokers {
         anti_affinity: Err(why()),
         store: Ok(operated.store.clone()),
         misplaced: None,
-        claim_size: if is_claim { workload.volumes.first().and_then(|claim| claim.size.clone()) } else { None },
+        claim_size: if is_claim { workload.volumes.first().and_then(|claim| claim.claim_size.clone()) } else { None },
         advertised: Err(why()),
         exposure: Exposure::Inside,
         teams: Ok((0..operated.groups.min(MOST_PODS)).map(team).collect()),

@@ -28,9 +28,6 @@ const SHORTEST: usize = 6;
 const EXAMPLES: [&str; 2] = ["RocketMQ", "rocketmq2"];
 const EXAMPLE_PASSWORD: &str = "12345678";
 
-/// From here on, RocketMQ does not read the file any more.
-const WITHOUT_FILE: Version = Version::new(5, 3, 3);
-
 /// What an account may be allowed; all else is read as `DENY`.
 const RIGHTS: [&str; 5] = ["PUB", "SUB", "PUB|SUB", "SUB|PUB", "DENY"];
 
@@ -38,7 +35,7 @@ const RIGHTS: [&str; 5] = ["PUB", "SUB", "PUB|SUB", "SUB|PUB", "DENY"];
 const EVERYBODY: [&str; 3] = ["*", "*.*.*.*", "*:*:*:*:*:*:*:*"];
 
 fn asks(server: &Server<'_>) -> bool {
-    server.settings.is_on("aclEnable") && server.version().is_none_or(|version| version < WITHOUT_FILE)
+    server.settings.is_on("aclEnable") && server.version().is_none_or(Version::reads_acl_file)
 }
 
 fn own_file<'s>(scene: &Scene<'s>, server: &Server<'_>) -> Option<&'s ConfigText> {
@@ -85,7 +82,7 @@ fn not_asked(scene: &Scene<'_>, server: &Server<'_>) -> Said {
         "this broker takes messages from everybody: without `aclEnable`, nobody reads `{}`",
         own_file(scene, server)?.key
     );
-    let help = if server.version().is_none_or(|version| version < WITHOUT_FILE) {
+    let help = if server.version().is_none_or(Version::reads_acl_file) {
         "add `aclEnable=true` to its config file"
     } else {
         "use the accounts of 5.3: `authenticationEnabled`, `authorizationEnabled` and their providers"
@@ -118,7 +115,7 @@ fn passwords(scene: &Scene<'_>, found: &mut Vec<Diagnostic>) {
         }
     }
     let proxies = scene.of_role(Role::Proxy).map(|server| &server.settings);
-    let lines = proxies.chain(scene.unmounted.iter().flat_map(|one| &one.files)).flat_map(|file| &file.entries);
+    let lines = proxies.chain(scene.unmounted.iter().flat_map(|one| &one.files)).flat_map(|file| file.iter());
     found.extend(lines.filter_map(|entry| checks::password(Road::Manifests, entry)));
 }
 

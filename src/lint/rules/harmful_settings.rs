@@ -45,7 +45,7 @@ const WITH_ACCOUNTS: Version = Version::new(5, 3, 0);
 const TRAPS: &[Trap] = &[
     Trap {
         line: "aclEnable=true",
-        when: |file| since(file, Version::new(5, 3, 3)),
+        when: |file| file.version.is_some_and(|version| !version.reads_acl_file()),
         is: (Severity::Error, ACL_WITHOUT_EFFECT),
         message: "this broker takes messages from everybody: from 5.3.3 on RocketMQ does nothing with `aclEnable`",
         help: "use the accounts of 5.3: `authenticationEnabled`, `authorizationEnabled` and their providers",

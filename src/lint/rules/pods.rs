@@ -35,7 +35,7 @@ fn in_deployment(scene: &Scene<'_>, server: &Server<'_>) -> Said {
         && server.is_in("Deployment")
         && server.pod.get("hostname").is_none()
         && !server.workload.is_on_host_network;
-    if is_nameless && matches!(scene.found.store(server.part), Ok((_, Some(volume))) if volume.source.lasts()) {
+    if is_nameless && matches!(scene.found.store_of(server.part), Ok((_, Some(volume))) if volume.source.lasts()) {
         let message =
             "each start makes a new broker, and clients lose the queues of the old one: it is called like its Pod";
         let help = "set `brokerName` in a file, and name that with `-c`";

@@ -99,7 +99,7 @@ fn way_out(scene: &Scene<'_>, server: &Server<'_>) -> Sentence {
 fn probe_in_vain(scene: &Scene<'_>, server: &Server<'_>, name: &str, probe: &Node) -> Said {
     let port = ["tcpSocket", "httpGet"].iter().find_map(|kind| probe.get(kind)?.get("port"))?;
     let word = port.as_word()?;
-    let (message, help) = match server.named_port(&word).or_else(|| word.parse().ok()) {
+    let (message, help) = match server.container.named_port(&word).or_else(|| word.parse().ok()) {
         None if has_port(server, &word) => return None,
         None => {
             (say!("{}: no port of it is called `{}`", consequence(name), word), "write the number of the port".into())

@@ -21,7 +21,7 @@ pub(super) const RULES: &[Rule] = &[
 /// Of a file that is read as it stands, the rule about values says it.
 fn beside_volume(scene: &Scene<'_>, server: &Server<'_>) -> Said {
     let is_traced =
-        matches!(server.settings.extent, Extent::Completed(Some(_))) && scene.found.store(server.part).is_err();
+        matches!(server.settings.extent, Extent::Completed(Some(_))) && scene.found.store_of(server.part).is_err();
     let is_moved = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
     let is_sure = |key| server.settings.lacks(key) || server.settings.says(key).is_some();
     only_if(is_traced && !is_moved)?;
@@ -34,7 +34,7 @@ fn beside_volume(scene: &Scene<'_>, server: &Server<'_>) -> Said {
 
 /// Returns the volume of a store that outlives its Pod and is the same for each Pod, with its mount.
 fn common_store<'a>(scene: &'a Scene<'_>, server: &Server<'a>) -> Option<(&'a Volume, &'a Mount)> {
-    let volume = scene.found.store(server.part).ok()?.1?;
+    let volume = scene.found.store_of(server.part).ok()?.1?;
     let mut mounts = server.container.mounts.iter().filter(|mount| mount.volume == volume.name);
     let is_own = mounts.clone().any(|mount| mount.sub_path.as_ref().is_some_and(|part| part.contains([POD, '$'])));
     let is_common = volume.source.lasts() && volume.source != VolumeSource::Claim(None) && !is_own;
@@ -105,7 +105,7 @@ fn not_writable(scene: &Scene<'_>, server: &Server<'_>) -> Said {
     if has_care || !server.image().is_some_and(Image::is_official) {
         return None;
     }
-    let volume = scene.found.store(server.part).ok()?.1?;
+    let volume = scene.found.store_of(server.part).ok()?.1?;
     let is_disk = |claim: &Node| {
         let class = claim.get("spec").and_then(|spec| spec.get("storageClassName")?.as_str());
         claim.get("metadata").and_then(|metadata| metadata.get("name")?.as_str()) == Some(&volume.name)

@@ -33,7 +33,8 @@ impl PostRendered {
         })
     }
 
-    /// Returns what is wrong with the RocketMQ in the stream, as [`lint`](crate::pipeline::lint()) says; it passes all the same.
+    /// Returns what the rules about values find in the stream, which passes all the same. [`lint`](crate::pipeline::lint()) has
+    /// more rules.
     pub fn lint(&self, sources: &Sources) -> Diagnostics {
         let mut found = checks::judge(&Model::of_manifests(&self.found, sources));
         found.sort();

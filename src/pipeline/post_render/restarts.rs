@@ -99,14 +99,14 @@ fn nodes(found: &Found, is_apart: impl Fn(&Workload) -> bool) -> Option<Diagnost
         if let Some(large_group) = found.large_group(workload) {
             return large_group.pods;
         }
-        let members = found.group(workload).unwrap_or_default();
+        let members = found.group_of(workload).unwrap_or_default();
         members.iter().map(|member| member.count()).sum::<u32>()
     };
     let apart = found.workloads.iter().filter(|workload| is_apart(workload));
     // Of several the first.
     let (needed, workload) =
         apart.rev().map(|workload| (count(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
-    let members = found.group(workload).unwrap_or_default();
+    let members = found.group_of(workload).unwrap_or_default();
     let names: Vec<String> = members.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { listed(&names) };
     let message = say!("`{}` needs {} nodes: each Pod of {} gets one of its own", passes::PLACEMENT, needed, names);

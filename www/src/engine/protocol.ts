@@ -196,10 +196,10 @@ export interface Calls {
   ];
   hosts: [{ cluster: Cluster; os: string; block: boolean }, Result<{ output: string }>];
   client: [{ cluster: Cluster; language: string; from: string }, Result<{ files: Text[] }>];
-  addresses: [{ cluster: Cluster; format: string }, Result<{ output: string; addresses: Address[] }>];
+  addresses: [{ cluster: Cluster; format: string; language: "en" | "zh" }, Result<{ output: string; addresses: Address[]; purposes: string[] }>];
   reach: [{ cluster: Cluster; from: string }, Result<{ output: string; reach: Reach; reasonZh: string; remedyZh: string | null }>];
   plan: [{ old: Text; new: Text; name?: string; namespace?: string; language: "en" | "zh" }, Result<{ output: string }>];
-  lint: [{ files: Text[] }, Result<Linted>];
+  lint: [{ files: Text[]; language?: "en" | "zh" }, Result<Linted>];
   postRender: [
     { stream: Text; harden: boolean; namespace?: string; language: "en" | "zh" },
     Result<{ output: string; report: string }>,

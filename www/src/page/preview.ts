@@ -82,7 +82,7 @@ export class PreviewSource {
     const namespace = state.namespace === "" ? {} : { namespace: state.namespace };
     const request = { stream: { name: STREAM, text: state.stream }, harden: state.harden, language: this.language(), ...namespace };
     const [lint, done] = await Promise.all([
-      this.engine.ask("lint", { files: [{ name: STREAM, text: state.stream }] }, "lint"),
+      this.engine.ask("lint", { files: [{ name: STREAM, text: state.stream }], language: this.language() }, "lint"),
       hasObjects(state.stream) ? this.engine.ask("postRender", request, "preview") : null,
     ]);
     const findings = [...lint.diagnostics, ...further(done?.diagnostics ?? [], lint.diagnostics)];

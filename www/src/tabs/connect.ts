@@ -137,10 +137,11 @@ class Connect implements TabView {
   }
 
   async #showAddresses(preview: Preview): Promise<void> {
-    const { engine, store, t } = this.#context;
+    const { engine, language, store, t } = this.#context;
     const format = store.option(ID, "format", "table");
-    const { addresses = [], output } = await engine.ask("addresses", { cluster: clusterOf(preview.state), format }, "addresses");
-    fill(this.#table, table(addresses, t));
+    const request = { cluster: clusterOf(preview.state), format, language };
+    const { addresses = [], purposes = [], output } = await engine.ask("addresses", request, "addresses");
+    fill(this.#table, table(addresses.map((row, index) => ({ ...row, purpose: purposes[index] ?? row.purpose })), t));
     const extension = format === "table" ? "txt" : format === "firewalld" ? "sh" : format;
     this.#addresses.show(output, format, `addresses.${extension}`, [], "plain");
   }

@@ -3,9 +3,11 @@
 use rmq::clients::addresses::{Address, addresses as all};
 use rmq::diagnostic::Report;
 use rmq::output::addresses;
+use rmq::settings::Language;
 use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
+use super::tongue;
 use crate::request::Cluster;
 
 #[derive(Debug, Default, Deserialize)]
@@ -14,6 +16,8 @@ pub(crate) struct Request {
     cluster: Cluster,
     /// `-o`.
     format: Format,
+    /// The language of the table, of the comments for firewalld, and of `purposes`.
+    language: Language,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
@@ -34,17 +38,21 @@ enum Format {
 pub(crate) struct Response {
     output: String,
     addresses: Vec<Address>,
+    /// What each of them is for.
+    purposes: Vec<String>,
 }
 
 pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.access(sources).map(|cluster| {
         let addresses = all(&cluster);
+        let translate = tongue(request.language).text;
+        let purpose = |address: &Address| translate(address.purpose).unwrap_or_else(|| address.purpose.to_owned());
         let output = match request.format {
-            Format::Table => addresses::table(&addresses, |_| None),
+            Format::Table => addresses::table(&addresses, translate),
             Format::Csv => addresses::csv(&addresses),
             Format::Json => addresses::json(&addresses),
-            Format::Firewalld => addresses::firewalld(&addresses, |_| None),
+            Format::Firewalld => addresses::firewalld(&addresses, translate),
         };
-        Response { output, addresses }
+        Response { output, purposes: addresses.iter().map(purpose).collect(), addresses }
     })
 }

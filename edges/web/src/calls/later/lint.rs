@@ -1,11 +1,13 @@
 //! `rmq lint`.
 
-use rmq::diagnostic::Report;
+use rmq::diagnostic::{Report, Sentence};
 use rmq::lint::Left;
 use rmq::pipeline;
+use rmq::settings::Language;
 use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
+use super::tongue;
 use crate::request::Text;
 
 #[derive(Debug, Deserialize)]
@@ -13,6 +15,9 @@ use crate::request::Text;
 pub(crate) struct Request {
     /// The files, which are looked at together.
     files: Vec<Text>,
+    /// The language of `unseen`.
+    #[serde(default)]
+    language: Language,
 }
 
 #[derive(Debug, Serialize)]
@@ -33,5 +38,7 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
         Left::Kustomization => Some("kustomize"),
         Left::Compose | Left::Settings => None,
     });
-    Report { value: Some(Response { seen: done.seen, unseen: done.unseen, tool }), diagnostics: done.findings }
+    let said = |english: &Sentence| (tongue(request.language).sentence)(english).unwrap_or_else(|| english.to_string());
+    let unseen = done.unseen_said.iter().map(said).collect();
+    Report { value: Some(Response { seen: done.seen, unseen, tool }), diagnostics: done.findings }
 }

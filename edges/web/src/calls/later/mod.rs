@@ -49,3 +49,15 @@ impl request::Cluster {
         pipeline::access(sources, &inputs, &release)
     }
 }
+
+use rmq::diagnostic::chinese;
+use rmq::output::report::Tongue;
+use rmq::settings::Language;
+
+/// Returns what translates into a language.
+fn tongue(language: Language) -> Tongue {
+    match language {
+        Language::English => Tongue { text: |_| None, sentence: |_| None },
+        Language::Chinese => Tongue { text: chinese::sentence, sentence: chinese::said_in_chinese },
+    }
+}

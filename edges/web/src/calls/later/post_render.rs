@@ -1,7 +1,7 @@
 //! `rmq post-render`.
 
 use rmq::cluster::RequestedRelease;
-use rmq::diagnostic::{Report, chinese};
+use rmq::diagnostic::Report;
 use rmq::output::report::{self, Tongue};
 use rmq::output::results;
 use rmq::passes::Config;
@@ -40,10 +40,7 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
         let config = Config { harden: config.harden || request.harden, ..config };
         pipeline::post_render(sources, stream, &config, &release)
     });
-    let tongue = match request.language {
-        None | Some(Language::English) => Tongue { text: |_| None, sentence: |_| None },
-        Some(Language::Chinese) => Tongue { text: chinese::sentence, sentence: chinese::said_in_chinese },
-    };
+    let tongue = super::tongue(request.language.unwrap_or_default());
     let report = report::text_in(sources, &done, tongue);
     let list = results::resource_list(sources, stream, &done);
     let output = |done: PostRendered| list.unwrap_or_else(|| done.texts(sources.text(stream)).collect());

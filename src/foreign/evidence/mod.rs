@@ -6,6 +6,10 @@
 //! mounted by anyone.
 //! Weak ones do nothing alone, however many there are: clients have `NAMESRV_ADDR` too, ports and names are free to all.
 
+mod in_container;
+
+pub(super) use in_container::in_container;
+
 use crate::cluster::Role;
 use crate::diagnostic::Sentence;
 use crate::source::Location;

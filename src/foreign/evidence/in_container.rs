@@ -1,9 +1,9 @@
-//! The signs of RocketMQ in a container; what they come to is decided in [`evidence`](super::evidence).
+//! The signs of RocketMQ in a container: its command, image, ports, variables and names.
 
-use super::container::{Around, Container, variable};
-use super::evidence::{Evidence, Sign, Weight};
+use super::{Evidence, Sign, Weight};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
+use crate::foreign::container::{Around, Container, variable};
 use crate::rocketmq::ports;
 use crate::yaml::Node;
 
@@ -47,7 +47,7 @@ const IMAGES: [(&str, Role); 9] = [
     ("rocketmq-proxy", Role::Proxy),
 ];
 
-pub(super) fn of(container: &Container, node: &Node, around: &Around<'_>) -> Vec<Evidence> {
+pub(in crate::foreign) fn in_container(container: &Container, node: &Node, around: &Around<'_>) -> Vec<Evidence> {
     let found = |sign, weight, role, text: Sentence, at: Option<&Node>| Evidence {
         sign,
         weight,
