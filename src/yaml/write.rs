@@ -114,7 +114,7 @@ fn push_mapping(out: &mut String, mapping: &Mapping, indent: usize) {
     }
 }
 
-fn push_items(out: &mut String, items: &[Node], indent: usize) {
+pub(super) fn push_items(out: &mut String, items: &[Node], indent: usize) {
     for (number, item) in items.iter().enumerate() {
         if number > 0 {
             push_line(out, indent);

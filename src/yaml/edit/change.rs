@@ -52,7 +52,7 @@ impl Change {
     /// `NoSuchPlace` when the path leads through a scalar or to no item of a list.
     pub fn apply(&self, node: &mut Node) -> Result<(), CannotEdit> {
         match self {
-            Self::Set(path, value) => set(node, path.steps(), value),
+            Self::Set(path, value) => path.steps().iter().try_fold(node, child).map(|old| old.clone_from(value)),
             Self::Insert(path, value) => splice(node, path, 0..0, std::slice::from_ref(value)),
             Self::Remove(path) => {
                 remove(node, path);
@@ -64,7 +64,7 @@ impl Change {
     }
 }
 
-/// Returns true when the step can lead down from a collection that is there: not from null, which has to be replaced.
+/// Returns true when the node is a collection that has or can take the child of this step. Null is none.
 pub(super) fn is_container(node: &Node, step: &Step) -> bool {
     match (&node.value, step) {
         (Value::Mapping(_), Step::Key(_)) => true,
@@ -83,14 +83,6 @@ pub(super) fn wrap(step: Step, value: Node) -> Node {
         }
         Step::Index(_) => Node::generated(vec![value]),
     }
-}
-
-fn set(node: &mut Node, steps: &[Step], value: &Node) -> Result<(), CannotEdit> {
-    let Some((step, rest)) = steps.split_first() else {
-        *node = value.clone();
-        return Ok(());
-    };
-    set(child(node, step)?, rest, value)
 }
 
 /// Returns the value one step down, made as null if it is missing.

@@ -14,7 +14,6 @@ mod insert;
 mod place;
 mod remove;
 mod set;
-mod splice;
 mod tree;
 
 use std::collections::BTreeMap;
@@ -27,6 +26,7 @@ pub use change::Change;
 use super::{Duplicates, FieldPath, Node, Step, parse};
 use crate::source::{Sources, Span, in_order};
 use crate::words::words;
+use insert::Old;
 use tree::Tree;
 
 /// A range of bytes with the text that replaces it.
@@ -125,16 +125,16 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], planned: &Node) -
     Ok(vec![difference(text, &after)])
 }
 
-/// Returns the changes, each at the highest place that is new, and one for all that share it: what they make together.
+/// Prepares changes to be made at once. Each moves up to the highest place that is missing, and those that then set
+/// the same place become one.
 fn merged(before: &Node, changes: &[Change], planned: &Node) -> Vec<Change> {
     let raised = |change: &Change| match change {
-        Change::Set(path, value) if before.at(path).is_none() => {
+        Change::Set(path, value) => appended(before, path, value).unwrap_or_else(|| {
             let (path, value) = nearest(before, path, value);
             Change::Set(path, value)
-        }
+        }),
         _ => change.clone(),
     };
-    let raised = |change: &Change| appended(before, change).unwrap_or_else(|| raised(change));
     let mut merged: Vec<Change> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for change in changes.iter().map(raised) {
@@ -151,9 +151,8 @@ fn merged(before: &Node, changes: &[Change], planned: &Node) -> Vec<Change> {
     merged
 }
 
-/// Returns a change that appends to a list as one that does so wherever others append before it.
-fn appended(before: &Node, change: &Change) -> Option<Change> {
-    let Change::Set(path, value) = change else { return None };
+/// Turns a change that appends to a list into an insertion at its old end, so that it needs no earlier one.
+fn appended(before: &Node, path: &FieldPath, value: &Node) -> Option<Change> {
     let mut list = path.clone();
     let Some(Step::Index(index)) = list.pop() else { return None };
     let length = before.at(&list)?.as_sequence()?.len();
@@ -223,38 +222,31 @@ fn read(text: &str) -> Result<Node, CannotEdit> {
 }
 
 fn edits(tree: &Tree<'_>, change: &Change, before: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
+    let steps = change.path().steps();
     match change {
-        Change::Remove(path) => remove::edits(tree, path),
-        Change::Set(path, value) if before.at(path).is_some() => set::edits(tree, path, value, attempt),
         Change::Set(path, value) => {
             let (path, value) = nearest(before, path, value);
-            if before.at(&path).is_some() {
-                return set::edits(tree, &path, &value, attempt);
-            }
-            insert::edits(tree, &path, &value, attempt)
+            let edits = if before.at(&path).is_some() { set::edits } else { insert::edits };
+            edits(tree, path.steps(), &value, attempt)
         }
-        Change::Insert(path, value) => insert::edits(tree, path, value, attempt),
-        Change::Replace(path, items) if items.is_empty() => remove::edits(tree, path),
-        Change::Replace(path, items) => splice::replace(tree, path, items),
-        Change::Follow(path, items) => splice::follow(tree, path, items),
+        Change::Insert(_, value) => insert::edits(tree, steps, value, attempt),
+        Change::Replace(_, items) if !items.is_empty() => insert::splice(tree, steps, items, Old::Replaced),
+        Change::Remove(_) | Change::Replace(..) => remove::edits(tree, steps),
+        Change::Follow(_, items) if items.is_empty() => Ok(Vec::new()),
+        Change::Follow(_, items) => insert::splice(tree, steps, items, Old::Followed),
     }
 }
 
 /// Returns the highest missing step of a path, with the value that it gets so that the path exists.
 fn nearest(before: &Node, path: &FieldPath, value: &Node) -> (FieldPath, Node) {
     let (mut path, mut value) = (path.clone(), value.clone());
-    loop {
-        let Some(step) = path.pop() else { return (path, value) };
-        if before.at(&path).is_some_and(|parent| change::is_container(parent, &step)) {
-            match step {
-                Step::Key(name) => path.push_key(name),
-                Step::Index(index) => path.push_index(index),
-            }
-            return (path, value);
+    while before.at(&path).is_none() {
+        let mut parent = path.clone();
+        let Some(step) = parent.pop() else { break };
+        if before.at(&parent).is_some_and(|parent| change::is_container(parent, &step)) {
+            break;
         }
-        value = change::wrap(step, value);
-        if before.at(&path).is_some() {
-            return (path, value);
-        }
+        (path, value) = (parent, change::wrap(step, value));
     }
+    (path, value)
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::tree::{Id, Kind, Tree, Way};
+use super::tree::{Part, Tree};
 use super::{CannotEdit, Edit};
 use crate::yaml::write::with_line_ends_of;
 
@@ -20,16 +20,20 @@ pub(super) struct Slot {
 
 impl Tree<'_> {
     /// Returns the slot of a child of a block collection.
-    pub(super) fn slot(&self, parent: Id, position: usize) -> Result<Slot, CannotEdit> {
-        match &self.part(parent).kind {
-            Kind::Mapping(pairs) => self.key_slot(pairs.get(position).ok_or(CannotEdit::NoSuchPlace)?.0),
-            Kind::Sequence(items) => self.item_slot(parent, items, position),
-            _ => Err(CannotEdit::NoSuchPlace),
+    pub(super) fn slot(&self, parent: &Part, position: usize) -> Result<Slot, CannotEdit> {
+        match &parent.child(position)?.key {
+            Some(key) => self.key_slot(&key.range),
+            None => self.item_slot(parent, position),
         }
     }
 
-    fn key_slot(&self, key: Id) -> Result<Slot, CannotEdit> {
-        let range = self.part(key).range.clone();
+    /// Returns the slot of a child of a block collection, and the end of its last line.
+    pub(super) fn extent(&self, parent: &Part, position: usize) -> Result<(Slot, usize), CannotEdit> {
+        let slot = self.slot(parent, position)?;
+        Ok((slot, self.end_behind(parent.child(position)?.range.end.max(slot.after))?))
+    }
+
+    fn key_slot(&self, range: &Range<usize>) -> Result<Slot, CannotEdit> {
         let before = self.before(range.start);
         let rest = self.text.get(range.end..).unwrap_or_default();
         let gap = rest.len() - rest.trim_start_matches([' ', '\t']).len();
@@ -41,15 +45,11 @@ impl Tree<'_> {
     }
 
     /// Finds the dash of an item: it stands in the column of the first one.
-    fn item_slot(&self, parent: Id, items: &[Id], position: usize) -> Result<Slot, CannotEdit> {
-        let first = self.part(parent).range.start;
-        let column = self.before(first).len();
-        let start = match position.checked_sub(1).and_then(|before| items.get(before)) {
-            None => Some(first),
-            Some(before) => {
-                let item = items.get(position).map_or(self.text.len(), |item| self.part(*item).range.start);
-                self.dash(self.part(*before).range.end..item, column)
-            }
+    fn item_slot(&self, list: &Part, position: usize) -> Result<Slot, CannotEdit> {
+        let column = self.before(list.range.start).len();
+        let start = match position.checked_sub(1) {
+            None => Some(list.range.start),
+            Some(before) => self.dash(list.child(before)?.range.end..list.child(position)?.range.start, column),
         };
         let start = start.filter(|start| self.text.as_bytes().get(*start) == Some(&b'-'));
         let start = start.ok_or(CannotEdit::UnusualLayout)?;
@@ -117,25 +117,8 @@ impl Tree<'_> {
     /// Returns an edit whose lines end like the others.
     pub(super) fn edit(&self, range: Range<usize>, text: &str) -> Edit {
         let rest = self.text.get(range.start..).unwrap_or_default();
-        // Lines behind one that is there take over its line end, and bring it another: it must be the same.
+        // Text that is put at the end of a line gets the line end of that line, which may differ from the first one.
         let is_behind = text.starts_with('\n') && (rest.starts_with('\n') || rest.starts_with("\r\n"));
         (range, with_line_ends_of(if is_behind { rest } else { self.text }, text.to_owned()))
-    }
-
-    /// Returns true when one of the collections on the way is in brackets.
-    pub(super) fn is_in_flow(&self, found: &Way) -> bool {
-        found.parents.iter().any(|(parent, _)| self.part(*parent).is_flow)
-    }
-
-    /// Returns the bytes of every child, keys included.
-    pub(super) fn child_ranges(&self, parent: Id) -> Vec<Range<usize>> {
-        match &self.part(parent).kind {
-            Kind::Sequence(items) => items.iter().map(|item| self.part(*item).range.clone()).collect(),
-            Kind::Mapping(pairs) => {
-                let whole = |(key, value): &(Id, Id)| self.part(*key).range.start..self.part(*value).range.end;
-                pairs.iter().map(whole).collect()
-            }
-            _ => Vec::new(),
-        }
     }
 }

@@ -3,20 +3,14 @@
 use std::ops::Range;
 
 use super::place::Slot;
-use super::tree::{Tree, Way};
+use super::tree::{Part, Tree, Way};
 use super::{Attempt, CannotEdit, Edit};
 use crate::yaml::write::with_line_ends_of;
-use crate::yaml::{FieldPath, Node, write};
+use crate::yaml::{Node, Step, write};
 
-pub(super) fn edits(
-    tree: &Tree<'_>,
-    path: &FieldPath,
-    value: &Node,
-    attempt: Attempt,
-) -> Result<Vec<Edit>, CannotEdit> {
-    let found = tree.find(path)?;
-    let old = tree.part(found.id).range.clone();
-    match value.as_str().and_then(|text| literal(tree, old, text)) {
+pub(super) fn edits(tree: &Tree<'_>, steps: &[Step], value: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
+    let found = tree.find(steps)?;
+    match value.as_str().and_then(|text| literal(tree, found.part.range.clone(), text)) {
         Some(edit) if attempt == Attempt::First => Ok(vec![edit]),
         _ => replace(tree, &found, value),
     }
@@ -24,7 +18,7 @@ pub(super) fn edits(
 
 /// Changes the lines of a `|` block that differ, so that the others keep their bytes.
 ///
-/// Blank lines at its end stay as they are: whoever calls reads the result back.
+/// Blank lines at its end stay as they are: the caller reads the result back.
 fn literal(tree: &Tree<'_>, old: Range<usize>, text: &str) -> Option<Edit> {
     // Blanks at the end of the last line are text too.
     let is_ended = tree.text.get(..old.end)?.ends_with('\n');
@@ -78,7 +72,7 @@ fn line_end<'a>(tree: &Tree<'a>, line: &Line<'_>) -> &'a str {
     tree.text.get(end_of(line)..tree.next_line(line.1)).unwrap_or_default()
 }
 
-/// Returns lines that replace others, each with the line end that it had among them.
+/// Joins the new lines. Where the old ones mix LF and CRLF, a line that stays keeps its line end.
 fn ended(tree: &Tree<'_>, old: &[Line<'_>], new: &[String]) -> String {
     let of_document = with_line_ends_of(tree.text, "\n".to_owned());
     let usual = old.first().map(|line| line_end(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&of_document);
@@ -117,19 +111,16 @@ fn lines(body: &str, start: usize) -> Vec<Line<'_>> {
     lines
 }
 
-pub(super) fn replace(tree: &Tree<'_>, found: &Way, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
-    let old = tree.part(found.id).range.clone();
-    let Some((parent, position)) = found.parents.last().copied() else {
-        return root(tree, found, value);
-    };
-    if tree.is_in_flow(found) {
-        return Ok(vec![flow(tree, old, value)]);
+pub(super) fn replace(tree: &Tree<'_>, found: &Way<'_>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
+    let old = found.part.range.clone();
+    match found.parent {
+        None => root(tree, found.part, value),
+        Some(_) if found.is_in_flow => Ok(vec![flow(tree, old, value)]),
+        Some((parent, position)) => block(tree, tree.slot(parent, position)?, old, value),
     }
-    let slot = tree.slot(parent, position)?;
-    block(tree, slot, old, value)
 }
 
-/// Writes a value in brackets; a missing one stands before its colon, if it has one: `{a: }`, `{a}`.
+/// Writes a value in brackets. The empty range of a missing value, as in `{a: }` and `{a}`, lies before the colon.
 fn flow(tree: &Tree<'_>, old: Range<usize>, value: &Node) -> Edit {
     let written = write::flow(value);
     let rest = tree.text.get(old.start..).unwrap_or_default();
@@ -143,8 +134,7 @@ fn flow(tree: &Tree<'_>, old: Range<usize>, value: &Node) -> Edit {
     }
 }
 
-fn root(tree: &Tree<'_>, found: &Way, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
-    let part = tree.part(found.id);
+fn root(tree: &Tree<'_>, part: &Part, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
     if part.range.is_empty() {
         let (end, line_end) =
             (tree.text.len(), if tree.text.is_empty() || tree.text.ends_with('\n') { "" } else { "\n" });
@@ -160,7 +150,13 @@ fn root(tree: &Tree<'_>, found: &Way, value: &Node) -> Result<Vec<Edit>, CannotE
 
 /// Writes the first line behind the `:` or `-`, and the others behind the line, so that a comment there stays.
 fn block(tree: &Tree<'_>, slot: Slot, old: Range<usize>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
-    let written = render(slot, value);
+    let mut written = String::new();
+    if slot.is_item {
+        written.push(' ');
+        write::push_node(&mut written, value, slot.column + 2);
+    } else {
+        write::push_value(&mut written, value, slot.column);
+    }
     let (first, rest) = written.split_at(written.find('\n').unwrap_or(written.len()));
     let head_end = tree.line_end(slot.after);
     if old.start > head_end {
@@ -174,16 +170,4 @@ fn block(tree: &Tree<'_>, slot: Slot, old: Range<usize>, value: &Node) -> Result
     }
     let old_end = old.end.max(slot.after);
     Ok(vec![tree.edit(slot.after..old_end, first), tree.edit(end..end, rest)])
-}
-
-/// Returns what follows the `:` or `-`, blank included.
-pub(super) fn render(slot: Slot, value: &Node) -> String {
-    let mut out = String::new();
-    if slot.is_item {
-        out.push(' ');
-        write::push_node(&mut out, value, slot.column + 2);
-    } else {
-        write::push_value(&mut out, value, slot.column);
-    }
-    out
 }

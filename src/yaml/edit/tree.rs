@@ -4,183 +4,140 @@ use std::ops::Range;
 
 use super::CannotEdit;
 use crate::yaml::event::{self, Event, Item};
-use crate::yaml::{FieldPath, Step, scalar};
-
-/// The number of a part in its tree.
-pub(super) type Id = usize;
+use crate::yaml::{Step, scalar};
 
 /// A value as it is written.
-#[derive(Debug)]
+#[derive(Default)]
 pub(super) struct Part {
-    pub(super) kind: Kind,
     /// Its bytes without anchor and tag; a block collection covers its children.
     pub(super) range: Range<usize>,
+    /// Its key, if it stands in a mapping.
+    pub(super) key: Option<Key>,
+    /// The items of a list, or the values of a mapping.
+    pub(super) children: Vec<Part>,
+    pub(super) is_mapping: bool,
     pub(super) is_flow: bool,
-    is_anchored: bool,
-    is_tagged: bool,
+    /// Why nothing at or below it can be changed: a tag, an anchor or an alias.
+    obstacle: Option<CannotEdit>,
 }
 
-#[derive(Debug)]
-pub(super) enum Kind {
-    Scalar { text: String, is_plain: bool },
-    Alias,
-    Sequence(Vec<Id>),
-    Mapping(Vec<(Id, Id)>),
+pub(super) struct Key {
+    pub(super) range: Range<usize>,
+    /// Absent for an alias, and for a key with a tag or an anchor.
+    name: Option<String>,
+    pub(super) is_merge: bool,
 }
 
-/// All parts of a document.
 pub(super) struct Tree<'a> {
     pub(super) text: &'a str,
-    parts: Vec<Part>,
-    /// Stands for parts that are not there, so that looking one up cannot fail.
-    nothing: Part,
+    root: Part,
 }
 
-/// The way to a part: every collection on it with the position of the child in it, then the part itself.
-pub(super) struct Way {
-    pub(super) parents: Vec<(Id, usize)>,
-    pub(super) id: Id,
+/// The part at the end of a path.
+pub(super) struct Way<'a> {
+    pub(super) part: &'a Part,
+    /// The collection around it, and its position there.
+    pub(super) parent: Option<(&'a Part, usize)>,
+    /// Whether one of the collections above it is in brackets.
+    pub(super) is_in_flow: bool,
 }
 
 impl<'a> Tree<'a> {
     pub(super) fn read(text: &'a str) -> Result<Self, CannotEdit> {
-        let mut growing = Growing::default();
-        event::read(text, 0..text.len(), |item| {
-            growing.take(item);
+        let root = Part { range: text.len()..text.len(), ..Part::default() };
+        let mut builder = Builder { root, open: Vec::new() };
+        let sink = |item: Item<'_>| {
+            builder.take(&item);
             Ok(())
-        })
-        .map_err(|_| CannotEdit::Unreadable)?;
-        let nothing = Part {
-            kind: Kind::Scalar { text: String::new(), is_plain: true },
-            range: text.len()..text.len(),
-            is_flow: false,
-            is_anchored: false,
-            is_tagged: false,
         };
-        Ok(Self { text, parts: growing.parts, nothing })
-    }
-
-    pub(super) fn part(&self, id: Id) -> &Part {
-        self.parts.get(id).unwrap_or(&self.nothing)
+        event::read(text, 0..text.len(), sink).map_err(|_| CannotEdit::Unreadable)?;
+        Ok(Self { text, root: builder.root })
     }
 
     /// Follows a path; refuses where a value is not written plainly at the place.
-    pub(super) fn find(&self, path: &FieldPath) -> Result<Way, CannotEdit> {
-        let mut found = Way { parents: Vec::new(), id: 0 };
-        for step in path.steps() {
-            self.part(found.id).check()?;
-            let (position, child) = self.child(found.id, step)?;
-            found.parents.push((found.id, position));
-            found.id = child;
+    pub(super) fn find(&self, steps: &[Step]) -> Result<Way<'_>, CannotEdit> {
+        let mut way = Way { part: self.root.checked()?, parent: None, is_in_flow: false };
+        for step in steps {
+            let position = way.part.position(step)?;
+            let part = way.part.child(position)?.checked()?;
+            way = Way { part, parent: Some((way.part, position)), is_in_flow: way.is_in_flow || way.part.is_flow };
         }
-        self.part(found.id).check()?;
-        Ok(found)
-    }
-
-    fn child(&self, id: Id, step: &Step) -> Result<(usize, Id), CannotEdit> {
-        match (&self.part(id).kind, step) {
-            (Kind::Sequence(items), Step::Index(index)) => {
-                items.get(*index).map(|item| (*index, *item)).ok_or(CannotEdit::NoSuchPlace)
-            }
-            (Kind::Mapping(pairs), Step::Key(name)) => self.entry(pairs, name),
-            _ => Err(CannotEdit::NoSuchPlace),
-        }
-    }
-
-    fn entry(&self, pairs: &[(Id, Id)], name: &str) -> Result<(usize, Id), CannotEdit> {
-        let is_merge = |(key, _): &(Id, Id)| self.key_name(*key).is_none_or(|name| name == "<<");
-        if pairs.iter().any(is_merge) {
-            return Err(CannotEdit::Merged);
-        }
-        let mut same = pairs.iter().enumerate().filter(|(_, (key, _))| self.key_name(*key).as_deref() == Some(name));
-        let (position, (_, value)) = same.next().ok_or(CannotEdit::NoSuchPlace)?;
-        if same.next().is_some() {
-            return Err(CannotEdit::Duplicated);
-        }
-        Ok((position, *value))
-    }
-
-    /// Returns the name that a key stands for, unless it is an alias or tagged.
-    fn key_name(&self, id: Id) -> Option<String> {
-        let part = self.part(id);
-        match &part.kind {
-            Kind::Scalar { text, is_plain: true } if part.check().is_ok() => {
-                scalar::key_text(scalar::resolve_plain(text)).ok()
-            }
-            Kind::Scalar { text, .. } if part.check().is_ok() => Some(text.clone()),
-            _ => None,
-        }
+        Ok(way)
     }
 }
 
 impl Part {
-    /// Refuses a part that carries an anchor or a tag, or stands for another.
-    pub(super) fn check(&self) -> Result<(), CannotEdit> {
-        match self.kind {
-            _ if self.is_tagged => Err(CannotEdit::Tagged),
-            Kind::Alias => Err(CannotEdit::Aliased),
-            _ if self.is_anchored => Err(CannotEdit::Aliased),
-            _ => Ok(()),
+    pub(super) fn child(&self, position: usize) -> Result<&Self, CannotEdit> {
+        self.children.get(position).ok_or(CannotEdit::NoSuchPlace)
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = &Key> {
+        self.children.iter().filter_map(|child| child.key.as_ref())
+    }
+
+    /// Returns its first byte, or that of its key.
+    pub(super) fn start(&self) -> usize {
+        self.key.as_ref().map_or(self.range.start, |key| key.range.start)
+    }
+
+    fn checked(&self) -> Result<&Self, CannotEdit> {
+        self.obstacle.map_or(Ok(self), Err)
+    }
+
+    fn position(&self, step: &Step) -> Result<usize, CannotEdit> {
+        let name = match step {
+            Step::Index(_) if self.is_mapping => return Err(CannotEdit::NoSuchPlace),
+            Step::Index(index) => return Ok(*index),
+            Step::Key(name) => name,
+        };
+        if self.keys().any(|key| key.is_merge || key.name.is_none()) {
+            return Err(CannotEdit::Merged);
         }
+        let mut same = self.keys().enumerate().filter(|(_, key)| key.name.as_ref() == Some(name));
+        let (position, _) = same.next().ok_or(CannotEdit::NoSuchPlace)?;
+        if same.next().is_some() { Err(CannotEdit::Duplicated) } else { Ok(position) }
     }
 }
 
-#[derive(Default)]
-struct Growing {
-    parts: Vec<Part>,
+struct Builder {
+    root: Part,
     /// The open collections, each with the key that waits for its value.
-    stack: Vec<(Id, Option<Id>)>,
+    open: Vec<(Part, Option<Key>)>,
 }
 
-impl Growing {
-    fn take(&mut self, item: Item<'_>) {
-        let kind = match item.event {
-            Event::Scalar { text, is_plain } => Kind::Scalar { text: text.into_owned(), is_plain },
-            Event::Alias(_) => Kind::Alias,
-            Event::SequenceStart => Kind::Sequence(Vec::new()),
-            Event::MappingStart => Kind::Mapping(Vec::new()),
+impl Builder {
+    fn take(&mut self, item: &Item<'_>) {
+        let is_aliased = item.anchor != 0 || matches!(item.event, Event::Alias(_));
+        let obstacle =
+            if item.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };
+        let part = Part { range: item.range.clone(), is_flow: item.is_flow, obstacle, ..Part::default() };
+        match &item.event {
+            Event::Scalar { text, is_plain } => self.place(part, text, *is_plain),
+            Event::Alias(_) => self.place(part, "", true),
+            Event::SequenceStart => self.open.push((part, None)),
+            Event::MappingStart => self.open.push((Part { is_mapping: true, ..part }, None)),
             Event::End => {
-                self.close(item.range.end);
-                return;
+                let Some((mut part, _)) = self.open.pop() else { return };
+                let last = part.children.last().map_or(part.range.start, |last| last.range.end);
+                part.range.end = if part.is_flow { item.range.end } else { last };
+                self.place(part, "", true);
             }
-        };
-        let is_open = matches!(kind, Kind::Sequence(_) | Kind::Mapping(_));
-        let id = self.parts.len();
-        self.parts.push(Part {
-            kind,
-            range: item.range,
-            is_flow: item.is_flow,
-            is_anchored: item.anchor != 0,
-            is_tagged: item.tag.is_some(),
-        });
-        self.hang(id);
-        if is_open {
-            self.stack.push((id, None));
         }
     }
 
-    fn hang(&mut self, id: Id) {
-        let Some((parent, key)) = self.stack.last_mut() else { return };
-        match self.parts.get_mut(*parent).map(|part| &mut part.kind) {
-            Some(Kind::Sequence(items)) => items.push(id),
-            Some(Kind::Mapping(pairs)) => match key.take() {
-                Some(key) => pairs.push((key, id)),
-                None => *key = Some(id),
-            },
-            _ => {}
-        }
-    }
-
-    fn close(&mut self, end: usize) {
-        let Some((id, _)) = self.stack.pop() else { return };
-        let last = match self.parts.get(id).map(|part| &part.kind) {
-            Some(Kind::Sequence(items)) => items.last().copied(),
-            Some(Kind::Mapping(pairs)) => pairs.last().map(|(_, value)| *value),
-            _ => None,
-        };
-        let last_end = last.and_then(|last| self.parts.get(last)).map(|part| part.range.end);
-        if let Some(part) = self.parts.get_mut(id) {
-            part.range.end = if part.is_flow { end } else { last_end.unwrap_or(part.range.start) };
+    /// Puts a finished part where it belongs. Its text counts only if it is a key.
+    fn place(&mut self, part: Part, text: &str, is_plain: bool) {
+        match self.open.last_mut() {
+            Some((parent, key @ None)) if parent.is_mapping => {
+                let name = match part.obstacle {
+                    Some(_) => None,
+                    None if is_plain => scalar::key_text(scalar::resolve_plain(text)).ok(),
+                    None => Some(text.to_owned()),
+                };
+                *key = Some(Key { range: part.range, name, is_merge: text == "<<" });
+            }
+            Some((parent, key)) => parent.children.push(Part { key: key.take(), ..part }),
+            None => self.root = part,
         }
     }
 }
