@@ -23,7 +23,7 @@ pub(crate) fn unquote(fields: Fields, mapping: &mut Node) {
                 rows.iter_mut().for_each(|row| unquote(fields, &mut row.value));
             }
             (Kind::Object(fragment) | Kind::Objects(fragment), _) => {
-                typed::unquote(&mut entry.value, *fragment);
+                typed::unquote(&mut entry.value, fragment.word());
             }
             (kind, value) => *value = meant(kind, value).unwrap_or_else(|| std::mem::replace(value, Value::Null)),
         }

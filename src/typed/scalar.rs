@@ -1,24 +1,24 @@
 //! Which scalars a Kubernetes type takes.
 //!
-//! The rules are those of `sigs.k8s.io/json` and of the types' own `UnmarshalJSON`. Null is the zero value everywhere.
+//! The rules are those of `sigs.k8s.io/json` and of the types' own `UnmarshalJSON`.
 
-use crate::yaml::Value;
+use crate::yaml::{Value, base64};
 
-use super::finding::Wanted;
-
-/// Returns true when a field of the wanted type takes this scalar.
-pub(super) fn takes(wanted: Wanted, value: &Value) -> bool {
-    match (wanted, value) {
-        (_, Value::Null)
-        | (Wanted::Boolean, Value::Bool(_))
-        | (Wanted::String | Wanted::IntOrString | Wanted::Quantity, Value::String(_))
-        | (Wanted::Quantity, Value::Int(_) | Value::Uint(_) | Value::Float(_)) => true,
-        (Wanted::Bytes, Value::String(text)) => is_base64(text),
-        (Wanted::Time, Value::String(text)) => is_time(text),
-        (Wanted::Int64, value) => whole(value).is_some(),
-        (Wanted::Int32 | Wanted::IntOrString, value) => whole(value).is_some_and(|n| i32::try_from(n).is_ok()),
-        _ => false,
-    }
+/// Returns whether a field of this shape takes the value; nothing when the shape is no scalar.
+pub(super) fn takes(shape: &str, value: &Value) -> Option<bool> {
+    let is_text = matches!(value, Value::String(_));
+    let is_int32 = || whole(value).is_some_and(|number| i32::try_from(number).is_ok());
+    Some(match shape {
+        "boolean" => matches!(value, Value::Bool(_)),
+        "bytes" => matches!(value, Value::String(text) if base64(text).is_some()),
+        "int32" => is_int32(),
+        "int64" => whole(value).is_some(),
+        "int-or-string" => is_text || is_int32(),
+        "quantity" => is_text || matches!(value, Value::Int(_) | Value::Uint(_) | Value::Float(_)),
+        "string" => is_text,
+        "time" => matches!(value, Value::String(text) if is_time(text)),
+        _ => return None,
+    })
 }
 
 /// Returns a whole number, however it was written: the way to the API server turns `30.0` and `1e3` into integers.
@@ -71,11 +71,6 @@ fn number(text: &str) -> Option<u32> {
     text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?
 }
 
-/// Returns true for padded base64; Go skips line ends in it, so a block scalar is good too.
-fn is_base64(text: &str) -> bool {
-    crate::yaml::base64(text).is_some()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -95,7 +90,7 @@ mod tests {
             ("a-b_", false),
             ("pässword", false),
         ] {
-            assert_eq!(is_base64(text), want, "{text:?}");
+            assert_eq!(takes("bytes", &text.into()), Some(want), "{text:?}");
         }
     }
 

@@ -168,6 +168,7 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
             Some("did you mean `metadata`?"),
         ),
         (object("v1", "Service", "a.b/c: {}"), "unknown field `a.b/c` in Service `x`", "[a.b/c]", None),
+        (pod("'': 1"), "unknown field `` in Pod `x`", "spec[]", None),
         (
             object("v1", "List", "items: [{apiVersion: v1, kind: Pod, sepc: 1}]"),
             "unknown field `sepc` in Pod",

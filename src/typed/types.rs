@@ -48,7 +48,7 @@ fn read(text: &'static str) -> Table {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::typed::finding::Wanted;
+    use crate::typed::scalar::takes;
 
     #[test]
     fn every_shape_is_a_scalar_or_a_type_of_the_table() {
@@ -57,7 +57,7 @@ mod tests {
         assert!(shapes.len() > 1_000);
         for shape in shapes {
             let inner = shape.trim_start_matches(['[', ']', '{', '}']);
-            let is_known = inner == "any" || Wanted::named(inner).is_some() || TABLE.types.contains_key(inner);
+            let is_known = inner == "any" || takes(inner, &true.into()).is_some() || TABLE.types.contains_key(inner);
             assert!(is_known, "{shape}");
         }
     }
