@@ -27,7 +27,7 @@
 //! |---|---|
 //! | `cluster::recognise` | [`foreign`] |
 //! | `marked::Found` | [`marked::Stretch`] |
-//! | `yaml::colon::advice` | [`yaml::slip::advice`] |
+//! | `yaml::colon::advice` | no longer used |
 
 #[cfg(feature = "cli")]
 pub mod cli;

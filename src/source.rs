@@ -39,9 +39,9 @@ pub struct Location {
     pub span: Span,
 }
 
-/// Returns the numbers of things in the order of their places; equal ones keep theirs.
+/// Returns the indexes of these sort keys in sorted order; equal keys keep their order.
 ///
-/// Every type that is sorted brings a sort of its own into the modules, and a page waits for each byte.
+/// Sort through this function: each type that is sorted directly adds 3 to 6 kB to the WebAssembly modules.
 pub fn in_order(places: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
     let mut numbered: Vec<[usize; 4]> = places.enumerate().map(|(number, [a, b, c])| [a, b, c, number]).collect();
     numbered.sort_unstable();
@@ -69,10 +69,7 @@ pub struct Source {
 impl Source {
     /// Returns the position of a byte offset; an offset past the end gives the position of the end.
     pub fn position(&self, offset: u32) -> Position {
-        let mut end = (offset as usize).min(self.text.len());
-        while !self.text.is_char_boundary(end) {
-            end -= 1;
-        }
+        let end = self.text.floor_char_boundary(offset as usize);
         let before = self.text.get(..end).unwrap_or_default();
         let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
         Position {
@@ -99,10 +96,7 @@ impl<'a> Lines<'a> {
 
     /// Returns what [`Source::position`] returns.
     pub fn position(&self, offset: u32) -> Position {
-        let mut end = (offset as usize).min(self.text.len());
-        while !self.text.is_char_boundary(end) {
-            end -= 1;
-        }
+        let end = self.text.floor_char_boundary(offset as usize);
         let line = self.starts.partition_point(|start| *start <= end);
         let start = line.checked_sub(1).and_then(|line| self.starts.get(line)).copied().unwrap_or_default();
         Position { line, column: self.text.get(start..end).unwrap_or_default().chars().count() + 1 }
@@ -128,7 +122,7 @@ impl Sources {
         id
     }
 
-    /// Returns the text with this number; that of a stranger is empty.
+    /// Returns the text with this number; it is empty for a number from another list.
     pub fn text(&self, id: SourceId) -> &str {
         self.get(id).map_or("", |source| &source.text)
     }

@@ -6,11 +6,9 @@ use super::{Document, is_empty};
 use crate::guard::only_if;
 use crate::yaml::{self, Node};
 
-/// The annotation by which Helm 4 sorts what a post-renderer returns into files again.
-pub(super) const FILENAME: &str = "postrenderer.helm.sh/postrender-filename";
 const SOURCE: &str = "# Source: ";
 
-/// Returns the place of a template that has written no object, in a text without any: everything in it is switched off.
+/// Returns the first `# Source:` line of a text without objects: Helm prints that when a whole template is switched off.
 pub fn switched_off(text: &str) -> Option<Range<usize>> {
     only_if(is_empty(text.as_bytes()))?;
     let start = text.find(SOURCE)?;
@@ -28,8 +26,8 @@ pub struct Origin {
 }
 
 impl Origin {
-    /// The name of Helm 4's annotation.
-    pub const FILENAME: &'static str = FILENAME;
+    /// The annotation by which Helm 4 sorts what a post-renderer returns into files again.
+    pub const FILENAME: &'static str = "postrenderer.helm.sh/postrender-filename";
 
     /// Returns what the text and the tree of a document say.
     pub fn of(document: &Document<'_>, node: &Node) -> Self {
@@ -38,7 +36,7 @@ impl Origin {
         let comments = document.content().split(yaml::is_break).take_while(is_head);
         let source = comments.filter_map(|line| line.strip_prefix(SOURCE)).last().map(|path| path.trim().to_owned());
         let annotations = node.get("metadata").and_then(|metadata| metadata.get("annotations"));
-        let filename = annotations.and_then(|annotations| annotations.get(FILENAME)).and_then(Node::as_str);
+        let filename = annotations.and_then(|annotations| annotations.get(Self::FILENAME)).and_then(Node::as_str);
         Self { source, filename: filename.map(str::to_owned) }
     }
 

@@ -1,4 +1,4 @@
-//! Documents that define the kind of a resource: the longest of many charts, and no object to change stands in them.
+//! Recognises a `CustomResourceDefinition` without parsing it: these documents are long, and hold nothing to change.
 
 use memchr::{memchr_iter, memchr3_iter, memmem};
 
@@ -26,7 +26,7 @@ pub fn is_definition(document: &str) -> bool {
         })
 }
 
-/// Returns true when lines end in a text that no search for `\n` finds, as Kubernetes reads it.
+/// Returns true when a text has a line break without `\n`: a lone CR, NEL, LS or PS.
 fn has_odd_break(text: &[u8]) -> bool {
     let is_odd = |place: usize| match text.get(place..).unwrap_or_default() {
         [b'\r', next, ..] => *next != b'\n',

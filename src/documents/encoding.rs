@@ -25,7 +25,7 @@ enum Form {
     Utf16Le,
     /// UTF-16, the high byte first.
     Utf16Be,
-    /// One that nobody names, in which ASCII is ASCII: a character stands in for each byte that is not UTF-8.
+    /// GBK or another superset of ASCII: a private character stands in for each byte that is not UTF-8.
     Unknown,
 }
 
@@ -49,7 +49,7 @@ impl Encoding {
         Self { form, is_marked }
     }
 
-    /// Returns how lines of the text are written where they stand beside others, which are UTF-8.
+    /// Returns the encoding for single lines of the text among other output, as in a diff: never UTF-16, and no mark.
     #[must_use]
     pub fn of_lines(self) -> Self {
         let form = if self.form == Form::Unknown { Form::Unknown } else { Form::Utf8 };
@@ -110,7 +110,7 @@ pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diag
     }
 }
 
-/// Reads the bytes of an input with this name as text, whatever the letters beside ASCII are.
+/// Reads like [`decode`], but also takes GBK and other supersets of ASCII, whose bytes it keeps without reading them.
 ///
 /// # Diagnostics
 ///
@@ -144,17 +144,17 @@ pub fn utf8(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     decode(name, bytes).map(|(text, _)| text)
 }
 
-/// What `>>` of `PowerShell` makes of a text in UTF-8, and `>` of what a program writes in UTF-16.
+/// The help for a file that is partly UTF-16, as after `>>` in `PowerShell`.
 const MIXED: &str = "a part is written in UTF-16, as PowerShell appends it: write all of it again, as UTF-8";
 
-/// Returns where a text goes on in another encoding, which has a NUL beside each letter.
+/// Returns where a part in UTF-16 begins: it has a NUL beside each letter.
 fn within(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     let is_start = |start: &usize| matches!(bytes.get(*start..start + 4), Some([1..0x80, 0, 1..0x80, 0]));
     memchr::memchr_iter(0, bytes).filter_map(|nul| nul.checked_sub(1)).find(is_start)
 }
 
-/// Returns the bytes of a text for whoever looks for words in ASCII: they stand together, whatever the encoding.
+/// Returns bytes in which ASCII words can be searched for, whatever the encoding.
 pub fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
     let encoding = Encoding::of(bytes);
     let (units, _) = bytes.get(encoding.mark().len()..).unwrap_or_default().as_chunks();
@@ -166,7 +166,7 @@ pub fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
     })
 }
 
-/// Brings the letters together of what is UTF-16 inside of another text.
+/// Removes the NULs between the letters of a part in UTF-16.
 fn without_nul(bytes: Cow<'_, [u8]>) -> Cow<'_, [u8]> {
     match memchr::memchr(0, &bytes) {
         Some(_) => bytes.iter().copied().filter(|byte| *byte != 0).collect(),

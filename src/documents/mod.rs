@@ -23,4 +23,5 @@ pub use prefilter::{has_settings, is_foreign, is_passable};
 pub use resource_list::{
     File, ResourceList, file, is_bookkeeping, is_local, resource_list, resource_list_of, with_results,
 };
-pub use stream::{Document, is_empty, is_manifest, is_without_objects, split};
+pub(crate) use stream::is_manifest;
+pub use stream::{Document, is_empty, is_without_objects, split};

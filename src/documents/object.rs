@@ -66,7 +66,7 @@ impl Identity {
         }
     }
 
-    /// Returns all of it in one text, to look it up by: sets of texts are in the modules anyway.
+    /// Returns all of it in one text, as a key for sets: a set of `Identity` would make the WebAssembly modules larger.
     pub fn key(&self) -> String {
         let namespace = self.namespace.as_deref().unwrap_or("\n");
         [&self.api_version, &self.kind, namespace, &self.name].join("\n")

@@ -1,8 +1,8 @@
 //! The fast way around reading: a text in which nothing can concern RocketMQ.
 //!
 //! It is decided for a whole stream, because a budget or a ConfigMap without a telling word can belong to a workload
-//! that has one. Every spelling counts out of which YAML, JSON, a shell or the variables of a container make a word of
-//! RocketMQ. Letters that only look alike do not: `rabbitmq`, `mqtt`, Base64.
+//! that has one. A word of RocketMQ counts in every spelling: with the escapes of YAML and JSON, or put together by a
+//! shell or from the variables of a container. Similar letters do not count: `rabbitmq`, `mqtt`, Base64.
 
 use std::cell::LazyCell;
 use std::ops::Range;
@@ -38,7 +38,7 @@ pub fn is_foreign(stream: &[u8]) -> bool {
     })
 }
 
-/// Of any two keys by which a config file is known for one of RocketMQ, one has such a word in it, or one of [`WORDS`].
+/// A config file of RocketMQ is recognised by two keys. Of any such pair, one contains a word of this list or [`WORDS`].
 const SETTINGS: [&str; 23] = [
     "brokerName",
     "brokerId",
@@ -74,8 +74,8 @@ pub fn has_settings(stream: &[u8]) -> bool {
     })
 }
 
-/// Returns parts that stay close to the processor while they are searched several times; a word at their border is
-/// whole in one of them.
+/// Cuts a stream into parts that fit the processor's cache, because each is searched several times. They overlap, so
+/// that every word is whole in one of them.
 fn parts(length: usize) -> impl Iterator<Item = Range<usize>> {
     (0..length.max(1)).step_by(PART).map(move |start| start..length.min(start + PART + LONGEST_WORD))
 }
@@ -90,8 +90,8 @@ pub fn is_passable(document: &str) -> bool {
 
 /// A stream, looked at around one place.
 ///
-/// The quotes of a shell and the variables of a container put words together out of parts. So where letters end, those
-/// that are there suffice when a word has them.
+/// The quotes of a shell and the variables of a container put words together out of parts. So a part of a word, such as
+/// `mqbro`, counts too.
 #[derive(Clone, Copy)]
 struct Text<'a>(&'a [u8]);
 
@@ -139,7 +139,7 @@ impl<'a> Text<'a> {
     }
 }
 
-/// Returns the letters and digits at the end of a text, as many as matter; that of an escape such as `\n` is none.
+/// Returns up to eight letters and digits at the end of a text, without the letter of an escape such as `\n`.
 fn last_letters(text: &[u8]) -> &[u8] {
     let text = text.get(text.len().saturating_sub(8)..).unwrap_or_default();
     let start = text.iter().rposition(|byte| !byte.is_ascii_alphanumeric()).map_or(0, |border| border + 1);
@@ -152,7 +152,7 @@ fn agree<'a>(text: impl Iterator<Item = &'a u8>, word: impl Iterator<Item = &'a 
     text.take_while(|byte| byte.is_ascii_alphanumeric()).zip(word).all(|(one, other)| one.eq_ignore_ascii_case(other))
 }
 
-/// Returns true when the last letter is an `m`, quotes left aside, or may be one as that of a variable.
+/// Returns true when a text, without its quotes, ends in `m` or in a variable `$(NAME)`, which may end in `m`.
 fn ends_with_m(text: &[u8]) -> bool {
     matches!(text.iter().rfind(|byte| !b"'\"\\".contains(byte)), Some(b'm' | b'M' | b')'))
 }

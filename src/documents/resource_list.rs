@@ -112,7 +112,7 @@ pub fn file(item: &Node) -> Option<File> {
     Some(File { path, index: first(INDEXES).and_then(|index| index.parse().ok()).unwrap_or(0) })
 }
 
-/// Returns true for an annotation that belongs to the item of a list, whatever stands in it.
+/// Returns true for an annotation that kustomize or kpt puts on an item for its own use.
 pub fn is_bookkeeping(annotation: &str) -> bool {
     annotation.split_once('/').is_some_and(|(domain, _)| BOOKKEEPING.contains(&domain))
 }

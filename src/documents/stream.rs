@@ -57,8 +57,8 @@ pub fn is_without_objects(stream: &[u8]) -> bool {
     }
 }
 
-/// Returns true for a document that says what it is, or what its items are. Values do not.
-pub fn is_manifest(document: &Node) -> bool {
+/// Returns true for a document with `apiVersion`, `kind` or `items`. A values file has none of them.
+pub(crate) fn is_manifest(document: &Node) -> bool {
     let has = |key| document.get(key).is_some_and(|value| value.value != Value::Null);
     KEYS.into_iter().chain(["items"]).any(has)
 }
@@ -66,7 +66,7 @@ pub fn is_manifest(document: &Node) -> bool {
 /// What every object has.
 const KEYS: [&str; 2] = ["apiVersion", "kind"];
 
-/// Returns true when a text that cannot be read has a key of an object where a line begins, or JSON.
+/// Returns true when a line of an unreadable text begins with `apiVersion:` or `kind:`, in YAML or in JSON.
 fn has_key_of_object(text: &str) -> bool {
     let is_before = |before: char| " \t-[{\"'\u{feff}".contains(before);
     let is_key = |line: &str, key| {
@@ -86,7 +86,7 @@ impl<'a> Document<'a> {
         yaml::parse(self.source, self.stream, self.chunk.content, Duplicates::LastWins)
     }
 
-    /// Reads what tells its objects apart and what they specify; other collections in it are empty.
+    /// Reads only the scalars, `metadata` and `spec` of its objects; other collections in it are empty.
     ///
     /// # Diagnostics
     ///

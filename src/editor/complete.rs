@@ -9,7 +9,7 @@ use super::context::{Context, context};
 use super::line::document_around;
 use crate::cluster::checks::is_derived;
 use crate::rocketmq::keys::{Key, Table};
-use crate::settings::{Field, Kind, fields_below, find};
+use crate::settings::{Field, Kind, each, fields_below, find};
 use crate::values::ROOT;
 
 /// Something that may stand at a place.
@@ -42,13 +42,7 @@ pub struct Completions {
 /// Returns what may stand at a byte of a text, which may be broken; nothing when that is not known.
 pub fn complete(text: &str, offset: usize) -> Option<Completions> {
     let document = document_around(text, offset)?;
-    let found = complete_in(text.get(document.clone())?, offset - document.start)?;
-    let range = found.range.start + document.start..found.range.end + document.start;
-    Some(Completions { range, items: found.items })
-}
-
-/// Answers for a text that is one document.
-fn complete_in(text: &str, offset: usize) -> Option<Completions> {
+    let (text, offset) = (text.get(document.clone())?, offset - document.start);
     let context = context(text, offset)?;
     let mut items = match &context.key {
         None => keys(text, &context),
@@ -59,7 +53,8 @@ fn complete_in(text: &str, offset: usize) -> Option<Completions> {
     let begins = |item: &Completion| item.label.to_ascii_lowercase().starts_with(&typed);
     let (mut items, others): (Vec<_>, Vec<_>) = items.into_iter().partition(begins);
     items.extend(others);
-    (!items.is_empty()).then_some(Completions { range: context.word, items })
+    let range = document.start + context.word.start..document.start + context.word.end;
+    (!items.is_empty()).then_some(Completions { range, items })
 }
 
 fn keys(text: &str, context: &Context) -> Vec<Completion> {
@@ -70,7 +65,7 @@ fn keys(text: &str, context: &Context) -> Vec<Completion> {
         return free.map(|key| config_key(&key, context)).collect();
     }
     let fields = fields_below(ROOT, &context.path).unwrap_or(&[]);
-    let all = fields.iter().copied().flatten().filter(|field| is_new(field.name));
+    let all = each(fields).filter(|field| is_new(field.name));
     let end = if text.contains("\r\n") { "\r\n" } else { "\n" };
     all.map(|field| key(field, context, end)).collect()
 }
@@ -115,7 +110,8 @@ fn values(text: &str, context: &Context, key: &str) -> Vec<Completion> {
         let field = fields_below(ROOT, &context.path).and_then(|fields| find(fields, key));
         field.map(|field| words(field, context)).unwrap_or_default()
     };
-    let blank = if context.lacks_blank(text) { " " } else { "" };
+    let follows_colon = text.get(..context.word.start).is_some_and(|before| before.ends_with(':'));
+    let blank = if follows_colon { " " } else { "" };
     words.into_iter().map(|word| value(word, blank)).collect()
 }
 

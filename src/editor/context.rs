@@ -29,11 +29,11 @@ pub(super) fn context(text: &str, offset: usize) -> Option<Context> {
     if is_comment(typed) || typed.ends_with('\r') {
         return None;
     }
-    let line = Line::cut(typed, start);
+    let line = Line::cut(typed);
     let (path, column) = (path_above(text, start, line), line.column);
     let word = word(text, line, offset)?;
     let has_colon = text.get(word.end..)?.trim_start_matches(' ').starts_with(':');
-    let siblings = siblings(text, &line);
+    let siblings = siblings(text, start, &line);
     Some(Context { path: inside(text, path)?, key: line.key.map(str::to_owned), word, has_colon, column, siblings })
 }
 
@@ -52,7 +52,7 @@ fn word(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
 pub(super) fn key_at(text: &str, offset: usize) -> Option<(Vec<String>, Range<usize>)> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
     let end = text.get(offset..)?.find('\n').map_or(text.len(), |length| offset + length);
-    let line = Line::cut(text.get(start..end)?, start);
+    let line = Line::cut(text.get(start..end)?);
     let key = line.key?;
     let at = start + line.column..start + line.column + line.width;
     if !(at.start..=at.end).contains(&offset) {
@@ -67,21 +67,9 @@ fn is_comment(typed: &str) -> bool {
     typed.trim_start().starts_with('#') || typed.contains(" #")
 }
 
-/// Returns the lines before a byte that count, the nearest first.
+/// Returns the lines before a byte without empty ones and comments, the nearest first.
 fn lines_above(text: &str, start: usize) -> impl Iterator<Item = Line<'_>> {
-    let mut end = start;
-    std::iter::from_fn(move || {
-        while end > 0 {
-            let before = text.get(..end - 1)?;
-            let start = before.rfind('\n').map_or(0, |newline| newline + 1);
-            let line = before.get(start..)?;
-            end = start;
-            if counts(line) {
-                return Some(Line::cut(line, start));
-            }
-        }
-        None
-    })
+    text.get(..start).unwrap_or_default().rsplit('\n').filter(|line| counts(line)).map(Line::cut)
 }
 
 /// Returns the keys above a line, from the top of the document.
@@ -104,10 +92,10 @@ fn path_above(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
 }
 
 /// Returns the keys beside a line, above and below it.
-fn siblings(text: &str, line: &Line<'_>) -> Vec<String> {
+fn siblings(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
     let mut keys = Vec::new();
     if line.dash.is_none() {
-        for above in lines_above(text, line.start) {
+        for above in lines_above(text, start) {
             if above.column < line.column {
                 break;
             }
@@ -117,8 +105,8 @@ fn siblings(text: &str, line: &Line<'_>) -> Vec<String> {
             }
         }
     }
-    let below = text.get(line.start..).unwrap_or_default().split_inclusive('\n').skip(1);
-    for line_below in below.filter(|line| counts(line)).map(|line| Line::cut(line.trim_end(), 0)) {
+    let below = text.get(start..).unwrap_or_default().split_inclusive('\n').skip(1);
+    for line_below in below.filter(|line| counts(line)).map(|line| Line::cut(line.trim_end())) {
         if line_below.column < line.column || line_below.dash.is_some_and(|dash| dash <= line.column) {
             break;
         }
@@ -143,9 +131,10 @@ fn inside(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
 pub(super) fn top_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
     let mut start = 0;
     text.split_inclusive('\n').find_map(|content| {
-        let line = Line::cut(content.trim_end(), start);
+        let line = Line::cut(content.trim_end());
+        let is_top =
+            line.key == Some(key) && inside(text, path_above(text, start, line)).is_some_and(|path| path.is_empty());
         start += content.len();
-        let is_top = line.key == Some(key) && inside(text, path_above(text, line.start, line))?.is_empty();
         is_top.then(|| plain(line.value))
     })
 }
@@ -153,11 +142,4 @@ pub(super) fn top_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
 /// Returns a value of one line without its quotes and the comment behind it.
 fn plain(value: &str) -> &str {
     value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\''])
-}
-
-impl Context {
-    /// Returns true when a value is to stand right behind its colon, where a blank is missing.
-    pub(super) fn lacks_blank(&self, text: &str) -> bool {
-        text.get(..self.word.start).is_some_and(|before| before.ends_with(':'))
-    }
 }

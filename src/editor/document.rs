@@ -1,6 +1,7 @@
 //! The document of a values text: where it stands, and where in it the values are.
 
-use crate::source::{SourceId, Sources, Span};
+use crate::diagnostic::Diagnostics;
+use crate::source::{Sources, Span};
 use crate::values::KIND;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Value};
 
@@ -14,39 +15,24 @@ pub(super) struct Document {
     pub(super) root: FieldPath,
 }
 
-/// Reads a text; nothing when it cannot be read.
+/// Reads a text. A text without values is its first document, however empty.
 ///
-/// A text without values is its first document, however empty.
-pub(super) fn read(text: &str) -> Option<Document> {
+/// The error is the byte at which reading failed.
+pub(super) fn read(text: &str) -> Result<Document, Option<usize>> {
     let source = Sources::new().add("", "");
-    let spans: Vec<Span> = yaml::split(text).ok()?.into_iter().map(|chunk| chunk.content).collect();
-    let mut documents = Vec::new();
-    for span in spans {
-        documents.push(of(source, text, span)?);
-    }
-    let given = documents.iter().position(|document| document.node.value != Value::Null).unwrap_or(0);
-    if documents.is_empty() {
-        return of(source, text, Span::new(0, text.len()));
-    }
-    Some(documents.swap_remove(given))
-}
-
-/// Returns the byte at which reading a text ends.
-pub(super) fn fault(text: &str) -> Option<usize> {
-    let source = Sources::new().add("", "");
-    let chunks = match yaml::split(text) {
-        Ok(chunks) => chunks,
-        Err(error) => return Some(error.line.range().start),
+    let of = |span| {
+        let start = |found: Diagnostics| found.iter().find_map(|one| one.location).map(|at| at.span.range().start);
+        let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(start)?;
+        let is_wrapped = node.get("kind").and_then(Node::as_str) == Some(KIND);
+        let root = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
+        Ok::<_, Option<usize>>(Document { span, node, root })
     };
-    let faults =
-        chunks.into_iter().filter_map(|chunk| yaml::parse(source, text, chunk.content, Duplicates::LastWins).err());
-    let mut places = faults.flat_map(|found| found.iter().filter_map(|one| one.location).collect::<Vec<_>>());
-    places.next().map(|location| location.span.range().start)
-}
-
-fn of(source: SourceId, text: &str, span: Span) -> Option<Document> {
-    let node = yaml::parse(source, text, span, Duplicates::LastWins).ok()?;
-    let is_wrapped = node.get("kind").and_then(Node::as_str) == Some(KIND);
-    let root = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
-    Some(Document { span, node, root })
+    let mut found: Option<Document> = None;
+    for chunk in yaml::split(text).map_err(|error| error.line.range().start)? {
+        let document = of(chunk.content)?;
+        if found.as_ref().is_none_or(|first| first.node.value == Value::Null && document.node.value != Value::Null) {
+            found = Some(document);
+        }
+    }
+    found.map_or_else(|| of(Span::new(0, text.len())), Ok)
 }

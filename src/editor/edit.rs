@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node, Step, Value};
 ///
 /// RMQ061 when the place cannot be changed where it stands.
 pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edit>, Diagnostics> {
-    let document = document::read(text).ok_or_else(|| refused(text, path, CannotEdit::Unreadable))?;
+    let document = document::read(text).map_err(|at| refused(text, path, CannotEdit::Unreadable, at))?;
     let whole = document.root.clone().join(path);
     if value.is_none() && document.node.at(&whole).is_none() {
         return Ok(Vec::new());
@@ -24,7 +24,8 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
     };
     let start = document.span.range().start;
     let content = text.get(document.span.range()).unwrap_or_default();
-    let edits = edit::plan(content, &change).map_err(|reason| refused(text, path, reason))?;
+    let edits = edit::plan(content, &change)
+        .map_err(|reason| refused(text, path, reason, place(text, path).map(|at| at.start)))?;
     let moved = |(range, new): Edit| (range.start + start..range.end + start, new);
     Ok(edits.into_iter().map(moved).collect())
 }
@@ -53,11 +54,7 @@ fn children(node: &Node) -> usize {
     }
 }
 
-fn refused(text: &str, path: &FieldPath, reason: CannotEdit) -> Diagnostics {
-    let at = match reason {
-        CannotEdit::Unreadable => document::fault(text),
-        _ => place(text, path).map(|bytes| bytes.start),
-    };
+fn refused(text: &str, path: &FieldPath, reason: CannotEdit, at: Option<usize>) -> Diagnostics {
     let line = at.and_then(|at| text.get(..at)).map(|before| before.matches('\n').count() + 1);
     let place = line.map_or_else(Sentence::default, |line| say!(" (line {})", line));
     let message = say!("`{}` cannot be changed in place: {}{}", path, reason, place);

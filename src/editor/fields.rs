@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::settings::{Field, Fields, Kind, default};
+use crate::settings::{Field, Fields, Kind, default, each};
 use crate::values::ROOT;
 use crate::yaml::Value;
 
@@ -51,7 +51,7 @@ pub fn fields() -> Vec<FieldInfo> {
 }
 
 fn all(fields: Fields) -> Vec<FieldInfo> {
-    fields.iter().copied().flatten().map(info).collect()
+    each(fields).map(info).collect()
 }
 
 fn info(field: &'static Field) -> FieldInfo {

@@ -36,14 +36,9 @@ pub struct Hover {
 /// Returns what the key at a byte of a text is for, which may be broken; nothing when no known key is there.
 pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     let document = document_around(text, offset)?;
-    let found = hover_in(text.get(document.clone())?, offset - document.start)?;
-    let range = found.range.start + document.start..found.range.end + document.start;
-    Some(Hover { range, ..found })
-}
-
-/// Answers for a text that is one document.
-fn hover_in(text: &str, offset: usize) -> Option<Hover> {
-    let (path, range) = key_at(text, offset)?;
+    let text = text.get(document.clone())?;
+    let (path, key) = key_at(text, offset - document.start)?;
+    let range = document.start + key.start..document.start + key.end;
     let (title, above) = path.split_last()?;
     if broker_key::is_config(above) {
         return config_key(text, title, range);

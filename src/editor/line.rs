@@ -1,10 +1,7 @@
-//! One line of a text that may be broken, cut into what tells where in the values it stands.
+//! One line of a text that may be broken, cut into indentation, key and value.
 
-/// One line, cut into what counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Line<'a> {
-    /// The byte where it begins.
-    pub(super) start: usize,
     /// The column of the last `-` before its key.
     pub(super) dash: Option<usize>,
     /// The column of its key or text.
@@ -19,7 +16,7 @@ pub(super) struct Line<'a> {
 
 impl<'a> Line<'a> {
     /// Cuts a line, or the part of it before a place.
-    pub(super) fn cut(line: &'a str, start: usize) -> Self {
+    pub(super) fn cut(line: &'a str) -> Self {
         let mut rest = line.trim_start_matches(' ');
         let mut dash = None;
         while let Some(behind) = rest.strip_prefix("- ") {
@@ -29,8 +26,8 @@ impl<'a> Line<'a> {
         let column = line.len() - rest.len();
         let rest = rest.trim_end_matches('\r');
         match keyed(rest) {
-            Some((key, width, value)) => Line { start, dash, column, key: Some(key), width, value },
-            None => Line { start, dash, column, key: None, width: 0, value: rest },
+            Some((key, width, value)) => Line { dash, column, key: Some(key), width, value },
+            None => Line { dash, column, key: None, width: 0, value: rest },
         }
     }
 }

@@ -8,7 +8,6 @@ use crate::settings::format;
 use crate::values::Permission;
 use crate::yaml::{Node, Value, mapping, write};
 
-/// A password as brokers can read it, in a file as well as in a message of JSON.
 const LONGEST_PASSWORD: usize = 64;
 
 #[derive(Default)]
@@ -75,12 +74,13 @@ impl Accounts {
     }
 }
 
+/// Returns true for a password that brokers can read both in a config file and in JSON.
 fn is_password(text: &str) -> bool {
     let is_plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
     (1..=LONGEST_PASSWORD).contains(&text.len()) && text.bytes().all(is_plain)
 }
 
-/// Returns the name of the Secret of an account: two accounts may differ in what Kubernetes does not take.
+/// Returns an unused name for the Secret of an account: `a_b` and `A.b` would both become `a-b`.
 fn free_name(release: &str, account: &str, taken: &mut BTreeSet<String>) -> String {
     let plain: String = account.to_ascii_lowercase().replace(['_', '.'], "-");
     let wanted = format!("{release}-account-{}", plain.trim_matches('-'));

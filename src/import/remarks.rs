@@ -1,10 +1,10 @@
-//! What is not kept: each kind of it is one finding, however many it concerns.
+//! Warnings about what is not imported: one for each reason, with the names that it concerns.
 
 use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Gap, Sentence, code, say};
 
-/// So many names are told.
+/// A warning lists at most this many names.
 const TOLD: usize = 5;
 
 /// What is said: a sentence with a last gap for the names, what stands in the gaps before it, and the way out.

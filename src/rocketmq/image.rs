@@ -45,8 +45,9 @@ impl Image {
         variant.is_none_or(is_known).then(|| Version::parse(version)).flatten()
     }
 
-    /// Returns the version of the servers in it: private images count their own builds, and `rocketmqinc` ended with 4.4.0.
-    pub fn likely_version(&self) -> Option<Version> {
+    /// Returns the probable RocketMQ version. Only 4.x and 5.x count, because private images may number their own builds.
+    /// Images of `rocketmqinc` are at most 4.4.0.
+    pub(crate) fn likely_version(&self) -> Option<Version> {
         let last = self.reference.contains("rocketmqinc/").then_some(Version::new(4, 4, 0));
         self.version().filter(|version| matches!(version.major, 4 | 5)).or(last)
     }

@@ -33,10 +33,10 @@ impl Version {
         self.major >= 5
     }
 
-    /// Returns true when a name server that lets clients wait after its start answers them later.
+    /// Returns true when `needWaitForService` works: a name server refuses clients only for a while after its start.
     ///
     /// apache/rocketmq#9182: with `needWaitForService`, 5.1.0 to 5.3.1 refuse everybody again after the first answer.
-    pub fn ends_wait_for_name_servers(self) -> bool {
+    pub(crate) fn ends_wait_for_name_servers(self) -> bool {
         !(Self::new(5, 1, 0)..=Self::new(5, 3, 1)).contains(&self)
     }
 
@@ -108,7 +108,7 @@ facts! {
     /// apache/rocketmq#10284: 5.5.0 writes the positions in a form that it cannot read; mended in 5.5.1.
     replicas_miss_positions: (5, 5, 0)..=(5, 5, 0);
 
-    /// Returns true when a broker that has nothing to do is busy.
+    /// Returns true when an idle broker still uses much CPU.
     ///
     /// `store/.../TimerWheel.java` compares 39 MB every `timerFlushIntervalMs`, and syncs files. After a start
     /// `broker/.../TransactionMetricsFlushService.java` asks without a pause whether `transactionMetricFlushInterval` has

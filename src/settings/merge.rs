@@ -2,7 +2,7 @@
 
 use super::path::join;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
-use crate::yaml::{Entry, Mapping, Value};
+use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Lays `over` on `base`: mappings merge key by key, everything else replaces what was there.
 ///
@@ -10,11 +10,14 @@ use crate::yaml::{Entry, Mapping, Value};
 /// where the defaults are known.
 pub(crate) fn merge(base: &mut Mapping, over: Mapping) {
     for entry in over {
-        lay(base, entry);
+        match (base.get_mut(&entry.key).map(|below| &mut below.value.value), entry.value.value) {
+            (Some(Value::Mapping(below)), Value::Mapping(over)) => merge(below, over),
+            (_, value) => base.insert(Entry { value: Node { value, ..entry.value }, ..entry }),
+        }
     }
 }
 
-/// Warns of every key with nothing behind it that takes out what an earlier input says: often only comments are left.
+/// Warns of every empty key that removes values of an earlier input. Often all lines below it were commented out.
 pub(crate) fn emptied(base: &Mapping, over: &Mapping, path: &str) -> Diagnostics {
     let mut found = Diagnostics::new();
     for entry in over {
@@ -35,19 +38,9 @@ pub(crate) fn emptied(base: &Mapping, over: &Mapping, path: &str) -> Diagnostics
     found
 }
 
-fn lay(base: &mut Mapping, entry: Entry) {
-    let Value::Mapping(over) = entry.value.value else { return base.insert(entry) };
-    if let Some(Value::Mapping(below)) = base.get_mut(&entry.key).map(|below| &mut below.value.value) {
-        return merge(below, over);
-    }
-    let value = crate::yaml::Node { value: Value::Mapping(over), location: entry.value.location };
-    base.insert(Entry { value, ..entry });
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::yaml::Node;
 
     fn tree(json: &str) -> Mapping {
         let node: Node = serde_json::from_str(json).expect("a tree");

@@ -170,7 +170,7 @@ impl Exposure {
 
     /// Returns true when each member of a group has a port of its own, because clients tell them apart by it.
     ///
-    /// Load balancers may share an address, and nobody knows before they have one.
+    /// Load balancers count too: they may share an address, and that is not known before they exist.
     pub fn numbers_members(self) -> bool {
         match self {
             Self::Inside | Self::HostNetwork => false,

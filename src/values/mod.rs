@@ -28,7 +28,7 @@ pub fn schema(language: Language) -> String {
     crate::settings::schema(ROOT, "rmq values", about, language)
 }
 
-/// Returns the mode of values that say this, in a text that may not be complete yet.
+/// Returns the mode for these texts of `mode` and `version`; either may be missing or half typed.
 pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }

@@ -47,45 +47,25 @@ struct Printer<'a> {
 }
 
 impl Printer<'_> {
+    /// Writes a value whose first line is indented already; the others get `indent` blanks.
     fn node(&mut self, node: &Node, indent: usize) {
-        match &node.value {
-            Value::Mapping(mapping) => self.mapping(mapping, indent),
-            Value::Sequence(items) => self.items(items, indent),
-            _ => {}
+        if is_leaf(node) {
+            return self.leaf(node);
         }
-    }
-
-    fn mapping(&mut self, mapping: &Mapping, indent: usize) {
-        for (number, entry) in mapping.iter().enumerate() {
-            if number > 0 {
-                self.indent(indent);
-            }
-            self.out.push_str(&write::scalar(&entry.key));
-            self.out.push(':');
-            if is_leaf(&entry.value) {
-                self.out.push(' ');
-                self.leaf(&entry.value);
-            } else {
-                let is_list = entry.value.as_sequence().is_some();
-                let below = if is_list { indent } else { indent + 2 };
-                self.out.push('\n');
-                // A mapping does not indent its first key, which may stand behind a `- `.
-                self.indent(if is_list { 0 } else { below });
-                self.node(&entry.value, below);
-            }
+        for (number, entry) in node.as_mapping().into_iter().flatten().enumerate() {
+            self.indent(if number > 0 { indent } else { 0 });
+            self.out.extend([&write::scalar(&entry.key), ":"]);
+            let below = if entry.value.as_sequence().is_some() { indent } else { indent + 2 };
+            self.out.push(if is_leaf(&entry.value) { ' ' } else { '\n' });
+            self.indent(if is_leaf(&entry.value) { 0 } else { below });
+            self.node(&entry.value, below);
         }
-    }
-
-    fn items(&mut self, items: &[Node], indent: usize) {
-        for item in items {
-            self.indent(indent);
+        for (number, item) in node.as_sequence().into_iter().flatten().enumerate() {
+            self.indent(if number > 0 { indent } else { 0 });
             let is_list = item.as_sequence().is_some_and(|items| !items.is_empty());
             self.out.push_str(if is_list { "-\n" } else { "- " });
-            if is_leaf(item) {
-                self.leaf(item);
-            } else {
-                self.node(item, indent + 2);
-            }
+            self.indent(if is_list { indent + 2 } else { 0 });
+            self.node(item, indent + 2);
         }
     }
 

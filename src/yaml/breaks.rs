@@ -23,7 +23,7 @@ fn is_blank(found: char) -> bool {
     matches!(found, ' ' | '\t')
 }
 
-/// Refuses the first of them: in values or a configuration it is invisible, and no line break is meant.
+/// Refuses the first line break of Unicode: in a text written by hand it is invisible, and no line break is meant.
 pub(super) fn refuse(text: &str, range: Range<usize>) -> Result<(), Fault> {
     let part = text.get(range.clone()).filter(|part| !part.is_ascii()).unwrap_or_default();
     match part.char_indices().find(|(_, found)| is_odd(*found)) {
@@ -32,7 +32,6 @@ pub(super) fn refuse(text: &str, range: Range<usize>) -> Result<(), Fault> {
     }
 }
 
-/// Returns what to say of one of them at this place.
 pub(super) fn fault(found: char, place: usize) -> Fault {
     let code = u32::from(found);
     let message = say!(
@@ -42,7 +41,7 @@ pub(super) fn fault(found: char, place: usize) -> Fault {
     Fault::new(place..place + found.len_utf8(), message, "write it as an escape in double quotes, or remove it")
 }
 
-/// Returns the text with line feeds in their place; no other byte moves.
+/// Replaces the line breaks of Unicode by line feeds, padded so that no other byte moves.
 pub(super) fn as_line_feeds(text: &str) -> String {
     text.replace('\u{85}', " \n").replace(['\u{2028}', '\u{2029}'], "  \n")
 }

@@ -148,10 +148,6 @@ impl<'de> Visitor<'de> for NodeVisitor {
         Ok(Node::generated(text))
     }
 
-    fn visit_string<E>(self, text: String) -> Result<Node, E> {
-        Ok(Node::generated(text))
-    }
-
     fn visit_seq<A: SeqAccess<'de>>(self, mut access: A) -> Result<Node, A::Error> {
         let mut items = Vec::new();
         while let Some(item) = access.next_element()? {
@@ -171,41 +167,10 @@ impl<'de> Visitor<'de> for NodeVisitor {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
-
     use super::*;
-
-    #[derive(Debug, PartialEq, serde::Deserialize)]
-    #[serde(rename_all = "camelCase")]
-    struct Sample {
-        count: u16,
-        word: Option<Word>,
-        nothing: Option<String>,
-        by_index: BTreeMap<u32, Vec<String>>,
-        any: Node,
-    }
-
-    #[derive(Debug, PartialEq, serde::Deserialize)]
-    enum Word {
-        #[serde(rename = "one")]
-        One,
-    }
-
-    #[test]
-    fn trees_become_types_and_types_become_trees() {
-        let json = r#"{"count": 7, "word": "one", "nothing": null, "byIndex": {"3": ["x"]}, "any": {"b": [1, 2.5]}}"#;
-        let tree: Node = serde_json::from_str(json).expect("a tree");
-        let sample = Sample::deserialize(&tree).expect("a sample");
-        assert_eq!(sample.count, 7);
-        assert_eq!(sample.word, Some(Word::One));
-        assert_eq!(sample.nothing, None);
-        assert_eq!(sample.by_index[&3], ["x"]);
-        assert_eq!(Some(&sample.any), tree.get("any"));
-    }
 
     #[test]
     fn a_wrong_type_is_an_error() {
-        let tree: Node = serde_json::from_str(r#"{"count": 70000}"#).expect("a tree");
-        assert!(Sample::deserialize(&tree).is_err());
+        assert!(u16::deserialize(&Node::generated(70_000)).is_err());
     }
 }

@@ -155,7 +155,7 @@ impl<'a> Reader<'a> {
         start..start + kept
     }
 
-    /// Returns the range of a list; the parser starts one in the column of its key behind the first dash.
+    /// Returns the range of a list. If its dashes stand in the column of its key, the parser starts it behind the first.
     fn sequence_range(&self, range: Range<usize>, style: StructureStyle) -> Range<usize> {
         let gap = self.part.get(self.last..range.start).unwrap_or_default();
         match first_dash(gap) {
@@ -252,8 +252,8 @@ fn block_header(gap: &str) -> Option<usize> {
     None
 }
 
-/// Returns true for a document in the row of JSON objects that a stream may begin with: there, the line breaks of Unicode
-/// are letters.
+/// Returns true for one of the JSON objects that a stream may begin with. Kubernetes reads these as JSON, where the line
+/// breaks of Unicode end no line.
 fn is_json(before: &str, document: &str) -> bool {
     let before = before.trim_end();
     let is_separated = || before.lines().next_back().is_some_and(|line| line.starts_with("---"));

@@ -4,33 +4,39 @@ use std::ops::Range;
 
 use granit_parser::{ErrorKind, ScanError};
 
-use super::slip::{self, Slip};
-use crate::diagnostic::{Code, Diagnostic, Sentence, code, say};
+use super::slip;
+use crate::diagnostic::{Diagnostic, Sentence, code, say};
 use crate::source::{Location, SourceId, Span};
 
 /// One reason with its place, counted from the start of the whole text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Fault {
-    pub(super) code: Code,
     pub(super) range: Range<usize>,
     pub(super) message: Box<Sentence>,
     pub(super) help: &'static str,
-    pub(super) first: Option<Range<usize>>,
+    /// For a key that stands twice, its first place.
+    first: Option<Range<usize>>,
 }
 
 impl Fault {
     pub(super) fn new(range: Range<usize>, message: impl Into<Sentence>, help: &'static str) -> Self {
-        Self { code: code::INVALID_YAML, range, message: Box::new(message.into()), help, first: None }
+        Self { range, message: Box::new(message.into()), help, first: None }
     }
 
     pub(super) fn duplicate(key: &str, range: Range<usize>, first: Range<usize>) -> Self {
         let fault = Self::new(range, say!("the key `{}` stands twice in one mapping", key), "keep one of the two");
-        Self { code: code::DUPLICATE_KEY, first: Some(first), ..fault }
+        Self { first: Some(first), ..fault }
+    }
+
+    /// Returns the fault of a part of the text that begins at `start`, counted from the start of the whole text.
+    pub(super) fn moved(self, start: usize) -> Self {
+        Self { range: start + self.range.start..start + self.range.end, ..self }
     }
 
     pub(super) fn diagnostic(self, source: SourceId) -> Diagnostic {
         let locate = |range: Range<usize>| Location { source, span: Span::new(range.start, range.end) };
-        Diagnostic::error(self.code, *self.message)
+        let code = if self.first.is_some() { code::DUPLICATE_KEY } else { code::INVALID_YAML };
+        Diagnostic::error(code, *self.message)
             .at(locate(self.range))
             .label(self.first.map(locate), "it stands here first")
             .help(self.help)
@@ -58,10 +64,7 @@ pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> Fau
         ErrorKind::UnclosedQuotedScalar => slip::end_of_quote(text, place),
         _ => slip::around(text, place, is_about_keys),
     };
-    if let Some(Slip { range, message, help }) = slip {
-        return Fault::new(range, message, help);
-    }
-    Fault::new(character_at(text, place), message, help)
+    slip.unwrap_or_else(|| Fault::new(character_at(text, place), message, help))
 }
 
 /// Returns the bytes of the character at an offset: empty at the end of the text, never outside of it.

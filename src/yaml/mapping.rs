@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Serialize, Serializer};
+
 use super::Node;
 
 /// From this size on, names are found through an index.
@@ -109,6 +111,12 @@ impl Mapping {
 impl PartialEq for Mapping {
     fn eq(&self, other: &Self) -> bool {
         self.entries == other.entries
+    }
+}
+
+impl Serialize for Mapping {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.iter().map(|entry| (&entry.key, &entry.value)))
     }
 }
 

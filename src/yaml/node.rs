@@ -1,19 +1,24 @@
 //! The tree of values that a YAML document stands for, each with its place in the text.
 
+use serde::Serialize;
+
 use super::Mapping;
 use crate::source::Location;
 
 /// A value with the place it came from.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(transparent)]
 pub struct Node {
     /// The value.
     pub value: Value,
     /// The bytes of the value, without its key; absent for a value that `rmq` made itself.
+    #[serde(skip)]
     pub location: Option<Location>,
 }
 
 /// What a node holds, after the scalar rules of Kubernetes were applied.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(untagged)]
 pub enum Value {
     /// Nothing.
     Null,
@@ -56,7 +61,7 @@ impl Node {
     }
 
     /// Returns the items of the list in a field: none where there is no such list.
-    pub fn items(&self, field: &str) -> &[Self] {
+    pub(crate) fn items(&self, field: &str) -> &[Self] {
         self.get(field).and_then(Self::as_sequence).unwrap_or_default()
     }
 
@@ -69,7 +74,7 @@ impl Node {
     }
 
     /// Returns texts, whole numbers and booleans as a line of a config file has them.
-    pub fn as_word(&self) -> Option<String> {
+    pub(crate) fn as_word(&self) -> Option<String> {
         match &self.value {
             Value::String(text) => Some(text.clone()),
             Value::Int(number) => Some(number.to_string()),
@@ -79,7 +84,7 @@ impl Node {
     }
 
     /// Returns true when nothing stands where the value is read, as behind the key of `limits:`.
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         self.value == Value::Null && self.location.is_some_and(|location| location.span.range().is_empty())
     }
 

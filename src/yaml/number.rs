@@ -15,19 +15,9 @@ pub(super) fn whole(float: f64) -> Option<i64> {
     print_json(float).parse().ok()
 }
 
-/// Reads `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`; a number out of range is none.
-pub(super) fn float(text: &str) -> Option<f64> {
-    let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
-    let (mantissa, exponent) = match unsigned.split_once(['e', 'E']) {
-        Some((mantissa, exponent)) => (mantissa, Some(exponent.strip_prefix(['-', '+']).unwrap_or(exponent))),
-        None => (unsigned, None),
-    };
-    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-    let has_mantissa = !(whole.is_empty() && fraction.is_empty()) && is_digits(whole) && is_digits(fraction);
-    let has_exponent = exponent.is_none_or(|digits| !digits.is_empty() && is_digits(digits));
-    let float: f64 = (has_mantissa && has_exponent).then(|| text.parse().ok())??;
-    float.is_finite().then_some(float)
+/// Reads a float. Rust has the grammar of Kubernetes, but for `inf` and `nan`; a number out of range is none.
+fn float(text: &str) -> Option<f64> {
+    text.parse().ok().filter(|float: &f64| float.is_finite())
 }
 
 /// Reads a number that begins with a dot: there `_` is dropped only between two digits.
@@ -39,16 +29,11 @@ pub(super) fn dotted(text: &str) -> Option<f64> {
 }
 
 fn int(text: &str) -> Option<Value> {
-    let (sign, rest) = match text.as_bytes().first()? {
-        b'-' => (Some('-'), text.get(1..)?),
-        b'+' => (Some('+'), text.get(1..)?),
-        _ => (None, text),
-    };
-    let magnitude = magnitude(rest)?;
-    match sign {
-        Some('-') => 0i64.checked_sub_unsigned(magnitude).map(Value::Int),
-        Some(_) => i64::try_from(magnitude).ok().map(Value::Int),
-        None => Some(i64::try_from(magnitude).map_or(Value::Uint(magnitude), Value::Int)),
+    let magnitude = magnitude(text.strip_prefix(['-', '+']).unwrap_or(text))?;
+    match text.chars().next()? {
+        '-' => 0i64.checked_sub_unsigned(magnitude).map(Value::Int),
+        '+' => i64::try_from(magnitude).ok().map(Value::Int),
+        _ => Some(i64::try_from(magnitude).map_or(Value::Uint(magnitude), Value::Int)),
     }
 }
 

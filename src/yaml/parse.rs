@@ -36,14 +36,14 @@ pub enum Duplicates {
 pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -> Result<Node, Diagnostics> {
     read(Builder::new(source, duplicates), text, span).map_err(|fault| {
         let found = fault.diagnostic(source);
-        // Items that begin with another dash are keys, and soon one stands twice.
+        // `– name: a` with a typographic dash is a key, so the second such item is a duplicate. Name the dash instead.
         let typed = if found.code == code::DUPLICATE_KEY { slip::named(&found, text) } else { None };
         typed.unwrap_or(found).into()
     })
 }
 
-/// Reads a document as [`parse`] does, and keeps what tells its objects apart and what they specify: of every other
-/// collection only that it is one.
+/// Reads a document as [`parse`] does, but keeps only the scalars, `metadata` and `spec` of its objects. Every other
+/// collection is left empty.
 ///
 /// # Errors
 ///
@@ -140,24 +140,30 @@ impl Builder {
     fn take(&mut self, item: Item<'_>) -> Result<(), Fault> {
         match item.event {
             Event::Scalar { ref text, is_plain } => return self.scalar(&item, text, is_plain),
-            Event::SequenceStart => self.open(&item, |_| Kind::Sequence(Vec::new())),
-            Event::MappingStart => {
-                let (source, duplicates) = (self.source, self.duplicates);
-                self.open(&item, |extent| Kind::Mapping(Pairs::new(source, duplicates, extent != Extent::Nothing)));
-            }
+            Event::SequenceStart | Event::MappingStart => self.open(&item),
             Event::End => return self.close(item.range.end),
             Event::Alias(anchor) => return self.alias(anchor, item.range),
         }
         Ok(())
     }
 
-    fn open(&mut self, item: &Item<'_>, kind: impl FnOnce(Extent) -> Kind) {
+    fn open(&mut self, item: &Item<'_>) {
         self.account.decode();
         let range = item.range.clone();
-        // An alias can stand where everything counts.
+        // What has an anchor is kept whole: an alias may repeat it in a place that is kept.
         let extent = if item.anchor == 0 { self.next_extent() } else { Extent::Whole };
-        let (kind, cost) = (kind(extent), Cost::COLLECTION);
-        self.stack.push(Open { extent, anchor: item.anchor, is_flow: item.is_flow, range, cost, kind });
+        let kind = match item.event {
+            Event::MappingStart => Kind::Mapping(Pairs::new(self.source, self.duplicates, extent != Extent::Nothing)),
+            _ => Kind::Sequence(Vec::new()),
+        };
+        self.stack.push(Open {
+            extent,
+            anchor: item.anchor,
+            is_flow: item.is_flow,
+            range,
+            cost: Cost::COLLECTION,
+            kind,
+        });
     }
 
     /// Returns what is kept of a collection that begins here.
@@ -240,7 +246,10 @@ impl Builder {
             self.root.get_or_insert(built.node);
             return Ok(());
         };
-        open.cover(&range);
+        if !open.is_flow {
+            // A block collection has no end of its own: it covers what stands in it.
+            open.range = open.range.start.min(range.start)..open.range.end.max(range.end);
+        }
         open.cost.nest(built.cost);
         if open.cost.height > DEPTH_LIMIT {
             return Err(Fault::new(range, TOO_DEEP, "flatten the document"));
@@ -261,15 +270,6 @@ impl Builder {
         match &mut self.stack.last_mut()?.kind {
             Kind::Mapping(pairs) => Some(pairs),
             Kind::Sequence(_) => None,
-        }
-    }
-}
-
-impl Open {
-    /// A block collection has no end of its own: it covers what stands in it.
-    fn cover(&mut self, inner: &Range<usize>) {
-        if !self.is_flow {
-            self.range = self.range.start.min(inner.start)..self.range.end.max(inner.end);
         }
     }
 }

@@ -32,10 +32,7 @@ pub fn quoted(text: &str) -> String {
 /// Returns the text as a `|` block with its lines at `indent`, without a final line end; quoted where a block could be
 /// read back as another text.
 pub fn literal(text: &str, indent: usize) -> String {
-    let Some(body) = literal_body(text) else { return quoted(text) };
-    if indent == 0 {
-        return quoted(text);
-    }
+    let Some(body) = literal_body(text).filter(|_| indent > 0) else { return quoted(text) };
     let mut out = String::with_capacity(2 * text.len());
     push_literal(&mut out, text, body, indent);
     out

@@ -44,7 +44,7 @@ pub fn flag(text: &str) -> Option<bool> {
     }
 }
 
-/// Returns the whole number that a text says in the one way in which every reader understands it.
+/// Reads a whole number in plain decimal digits: no `+`, no leading zero, no `_`.
 pub fn whole(text: &str) -> Option<i64> {
     text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
@@ -57,7 +57,7 @@ fn resolve_number(text: &str) -> Option<Value> {
     }
 }
 
-/// Returns a resolved value as it leaves Kubernetes' way through JSON: whole floats are integers there.
+/// Returns a value as it is after Kubernetes has turned it into JSON: whole floats are integers there.
 pub(super) fn settle(value: Value) -> Result<Value, String> {
     match value {
         Value::Float(float) if !float.is_finite() => Err("Kubernetes has no value for infinity or `.nan`".to_owned()),
@@ -84,15 +84,14 @@ fn cannot_be(text: &str, tag: &str) -> Sentence {
 }
 
 fn typed(tag: &str, text: &str) -> Option<Value> {
-    match (tag, resolve_number(text)) {
-        ("int", Some(Value::Float(_))) | ("float", Some(Value::Uint(_))) => None,
-        ("float", number @ Some(Value::Float(_))) | ("int", number @ Some(_)) => number,
+    match (tag, other_than_text(text)?) {
         #[expect(clippy::cast_precision_loss, reason = "`!!float` asks for it")]
-        ("float", Some(Value::Int(int))) => Some(Value::Float(int as f64)),
-        (_, Some(_)) => None,
-        (_, None) => word(text).filter(|value| {
-            matches!((tag, value), ("null", Value::Null) | ("bool", Value::Bool(_)) | ("float", Value::Float(_)))
-        }),
+        ("float", Value::Int(int)) => Some(Value::Float(int as f64)),
+        ("int", value @ (Value::Int(_) | Value::Uint(_)))
+        | ("float", value @ Value::Float(_))
+        | ("bool", value @ Value::Bool(_))
+        | ("null", value @ Value::Null) => Some(value),
+        _ => None,
     }
 }
 
@@ -106,7 +105,7 @@ fn timestamp(text: &str) -> Option<Value> {
 }
 
 /// Returns the bytes of a text in base64 as Go reads it: line ends do not count.
-pub fn base64(text: &str) -> Option<Vec<u8>> {
+pub(crate) fn base64(text: &str) -> Option<Vec<u8>> {
     let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
     let body = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);
     if !bytes.len().is_multiple_of(4) {

@@ -1,20 +1,11 @@
-//! What was typed in the place of what YAML takes: characters that look like others or like nothing, and blanks left out.
+//! Typing mistakes in YAML: look-alike characters such as `：`, invisible ones, and missing spaces.
 //!
 //! YAML takes them for text, and fails further down or not at all. **Invariant:** nothing is refused for one of them alone,
 //! because any may stand in a text.
 
-use std::ops::Range;
-
-use super::fault::character_at;
-use crate::diagnostic::{Diagnostic, Sentence, say};
+use super::fault::{Fault, character_at};
+use crate::diagnostic::{Diagnostic, say};
 use crate::source::{Location, Span};
-
-/// What to say of a place in a text.
-pub(super) struct Slip {
-    pub(super) range: Range<usize>,
-    pub(super) message: Sentence,
-    pub(super) help: &'static str,
-}
 
 const COLON: &str = "put a space behind the colon: `key: value`";
 const DASH: &str = "begin each item with `- `, a dash and a space";
@@ -45,12 +36,12 @@ fn meant(found: char) -> Option<char> {
 }
 
 /// Returns true for characters that look like a space or like nothing.
-pub fn is_invisible(found: char) -> bool {
+pub(crate) fn is_invisible(found: char) -> bool {
     matches!(meant(found), Some(NOTHING | ' '))
 }
 
-/// Returns the text with what was meant: without quotes that were typed as others, and without blanks around it.
-pub fn corrected(text: &str) -> String {
+/// Returns the value that was meant: look-alikes become ASCII, and a comment, quotes and blanks around it go.
+pub(crate) fn corrected(text: &str) -> String {
     let typed: String =
         text.chars().map(|found| meant(found).unwrap_or(found)).filter(|typed| *typed != NOTHING).collect();
     let value = typed.split(" #").next().unwrap_or_default();
@@ -58,21 +49,20 @@ pub fn corrected(text: &str) -> String {
 }
 
 /// Returns true for all characters that stand in the place of others.
-pub fn is_odd(found: char) -> bool {
+pub(crate) fn is_odd(found: char) -> bool {
     meant(found).is_some()
 }
 
-/// Returns a finding as one about the first such character at its place in the text.
-pub fn named(found: &Diagnostic, text: &str) -> Option<Diagnostic> {
+/// Rewrites a finding so that it names the first look-alike or invisible character at its place, if there is one.
+pub(crate) fn named(found: &Diagnostic, text: &str) -> Option<Diagnostic> {
     let Location { source, span } = found.location?;
-    let Slip { range, message, help } = first(text.get(span.range())?, |_, _| true)?;
-    let start = span.range().start;
-    let span = Span::new(start + range.start, start + range.end);
-    Some(found.clone().say_instead(message).at(Location { source, span }).help(help))
+    let Fault { range, message, help, .. } = first(text.get(span.range())?, |_, _| true)?.moved(span.range().start);
+    let span = Span::new(range.start, range.end);
+    Some(found.clone().say_instead(*message).at(Location { source, span }).help(help))
 }
 
 /// Returns the first look-alike character that is wrong; `is_wrong` gets the text before it and the character meant.
-fn first(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<Slip> {
+fn first(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<Fault> {
     let (offset, found, meant) = text.char_indices().find_map(|(offset, found)| {
         let meant = meant(found)?;
         is_wrong(text.get(..offset)?, meant).then_some((offset, found, meant))
@@ -90,11 +80,11 @@ fn first(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<Slip> {
             "type it again with the keyboard switched to English",
         ),
     };
-    Some(Slip { range: offset..offset + found.len_utf8(), message, help })
+    Some(Fault::new(offset..offset + found.len_utf8(), message, help))
 }
 
 /// Returns what to do about a blank that is missing in a text that was meant as more than one value.
-pub fn advice(text: &str) -> Option<&'static str> {
+pub(crate) fn advice(text: &str) -> Option<&'static str> {
     let is_item = |line: &str| line.strip_prefix('-').is_some_and(|item| item.starts_with(char::is_alphanumeric));
     if text.lines().any(|line| is_item(line.trim_start())) {
         Some(DASH)
@@ -120,9 +110,9 @@ const FOREIGN: [(&str, &str, &str); 5] = [
 const CONFLICT: &str = "Git left a conflict here";
 const CHOOSE: &str = "keep one of the two versions, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
 
-/// Returns what was typed wrong in the line where reading failed, or in the one above it: what begins there may have ended
-/// too late. `is_about_keys` is true when no key was found, or one too many.
-pub(super) fn around(text: &str, place: usize, is_about_keys: bool) -> Option<Slip> {
+/// Returns what was typed wrong in the line where reading failed, or in the one above it: the parser often notices a
+/// mistake one line late. `is_about_keys` is true when no key was found, or one too many.
+pub(super) fn around(text: &str, place: usize, is_about_keys: bool) -> Option<Fault> {
     let end = text.get(place..)?.find('\n').map_or(text.len(), |end| place + end);
     let mut start = end + 1;
     let lines = text.get(..end)?.rsplit('\n').map(|line| {
@@ -133,29 +123,28 @@ pub(super) fn around(text: &str, place: usize, is_about_keys: bool) -> Option<Sl
     let (start, line) = lines.next()?;
     let read = line.get(..character_at(text, place).end - start).unwrap_or(line);
     let here = foreign(line).or_else(|| first(read, is_structure)).or_else(|| is_about_keys.then(|| dash(line))?);
-    let (start, slip) = here.map(|slip| (start, slip)).or_else(|| {
-        let (start, line) = lines.next()?;
-        let is_wrong = |before: &str, meant| {
-            let is_end = matches!(meant, ']' | '}') && before.contains(['[', '{']);
-            is_end || (!has_key(line) && is_structure(before, meant))
-        };
-        let blank = || is_about_keys.then(|| dash(line).or_else(|| colon(line)))?;
-        Some((start, foreign(line).or_else(|| first(line, is_wrong)).or_else(blank)?))
-    })?;
-    Some(Slip { range: start + slip.range.start..start + slip.range.end, ..slip })
+    if let Some(here) = here {
+        return Some(here.moved(start));
+    }
+    let (start, line) = lines.next()?;
+    let is_wrong = |before: &str, meant| {
+        let is_end = matches!(meant, ']' | '}') && before.contains(['[', '{']);
+        is_end || (!has_key(line) && is_structure(before, meant))
+    };
+    let blank = || is_about_keys.then(|| dash(line).or_else(|| colon(line)))?;
+    Some(foreign(line).or_else(|| first(line, is_wrong)).or_else(blank)?.moved(start))
 }
 
-/// Returns the character that was typed as the end of a quoted text, in the line where that begins.
-pub(super) fn end_of_quote(text: &str, place: usize) -> Option<Slip> {
+/// Finds a typographic quote in the line where an unclosed quoted text begins.
+pub(super) fn end_of_quote(text: &str, place: usize) -> Option<Fault> {
     let line = text.get(place..)?.lines().next()?;
-    let slip = first(line, |_, meant| matches!(meant, '"' | '\''))?;
-    Some(Slip { range: place + slip.range.start..place + slip.range.end, ..slip })
+    Some(first(line, |_, meant| matches!(meant, '"' | '\''))?.moved(place))
 }
 
-fn foreign(line: &str) -> Option<Slip> {
+fn foreign(line: &str) -> Option<Fault> {
     let start = line.len() - line.trim_start().len();
     let (mark, message, help) = FOREIGN.into_iter().find(|(mark, ..)| line.trim_start().starts_with(mark))?;
-    Some(Slip { range: start..start + mark.len(), message: message.into(), help })
+    Some(Fault::new(start..start + mark.len(), message, help))
 }
 
 fn has_key(line: &str) -> bool {
@@ -163,17 +152,13 @@ fn has_key(line: &str) -> bool {
 }
 
 /// Returns the dash of an item that no space stands behind.
-fn dash(line: &str) -> Option<Slip> {
+fn dash(line: &str) -> Option<Fault> {
     let start = line.len() - line.trim_start().len();
-    (advice(line) == Some(DASH)).then(|| Slip {
-        range: start..start + 1,
-        message: "no space stands behind this dash".into(),
-        help: DASH,
-    })
+    (advice(line) == Some(DASH)).then(|| Fault::new(start..start + 1, "no space stands behind this dash", DASH))
 }
 
 /// Returns what is missing in a line that was meant to hold a key.
-fn colon(line: &str) -> Option<Slip> {
+fn colon(line: &str) -> Option<Fault> {
     let code = line.trim_end();
     if has_key(code) || code.trim_start().contains(['-', ' ']) {
         return None;
@@ -182,7 +167,7 @@ fn colon(line: &str) -> Option<Slip> {
         Some(colon) => (colon, "no space stands behind this colon", COLON),
         None => (code.len().checked_sub(1)?, "no colon stands behind this key", "put `: ` behind it"),
     };
-    Some(Slip { range: character_at(code, at), message: message.into(), help })
+    Some(Fault::new(character_at(code, at), message, help))
 }
 
 /// Returns true where YAML reads the character that is meant as more than text.

@@ -52,7 +52,6 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
             open = Open { whole: line.start, content: line.end, separated: true };
         } else {
             // The reader keeps a separator that no document stands before: the parser sees it.
-            open.content = line.start;
             open.separated = true;
         }
     }

@@ -127,7 +127,7 @@ pub struct Key {
 
 impl Key {
     /// Returns true when the class takes it as text, which later versions trim: words out of a list are text, too.
-    pub fn is_text(&self) -> bool {
+    pub(crate) fn is_text(&self) -> bool {
         matches!(self.kind, KeyType::String | KeyType::Enum(_))
     }
 }

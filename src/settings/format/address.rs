@@ -13,7 +13,7 @@ pub const ADDRESS: Format = Format {
 };
 
 /// A server of RocketMQ, as clients are told of it.
-pub const SERVER: Format = Format {
+pub(crate) const SERVER: Format = Format {
     expected: "a host and a port",
     help: "write `HOST:PORT`, such as `192.168.1.10:9876`; each server is an item of its own",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?:[0-9]{1,5}$"),
@@ -30,10 +30,8 @@ pub const DOMAIN: Format = Format {
 
 /// The domain of the Kubernetes cluster.
 pub const CLUSTER_DOMAIN: Format = Format {
-    expected: "a DNS domain",
     help: "write the domain that the kubelet is configured with, such as `cluster.local`, without dots around it",
-    pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
-    check: check_domain,
+    ..DOMAIN
 };
 
 /// A range of addresses.
@@ -44,7 +42,7 @@ pub const CIDR: Format = Format {
     check: check_range,
 };
 
-/// The API server refuses an address with bits behind those that are shared.
+/// The API server refuses a range whose address has host bits set, such as `10.0.0.1/24`.
 fn check_range(text: &str) -> Result<(), Refusal> {
     let range = text.split_once('/').and_then(|(address, bits)| Some((address.parse().ok()?, bits.parse().ok()?)));
     let (address, bits): (IpAddr, u32) = range.ok_or(Refusal::Plain)?;
@@ -75,7 +73,7 @@ fn check_address(text: &str) -> Result<(), Refusal> {
     if text.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok() {
         return Err(Refusal::Because("give an IPv4 address or a name: `rmq` does not support IPv6 addresses here"));
     }
-    if text.contains("://") || text.contains(':') || text.contains('/') {
+    if text.contains([':', '/']) {
         return Err(Refusal::Because("write the bare address, without a scheme, a port or a path"));
     }
     if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {

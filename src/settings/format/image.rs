@@ -59,7 +59,7 @@ impl<'a> Reference<'a> {
         let has_capital = |text: &str| text.bytes().any(|byte| byte.is_ascii_uppercase());
         let hosted = name.split_once('/').filter(|(first, _)| is_registry(first) || has_capital(first));
         let (registry, path) = hosted.map_or((None, name), |(registry, path)| (Some(registry), path));
-        // Docker takes such a name for the number of an image that it has.
+        // Docker takes 64 hexadecimal digits for the ID of a local image.
         let is_number = text.len() == 64 && text.bytes().all(is_hex);
         let is_sound = registry.is_none_or(is_host_and_port)
             && is_path(path)
@@ -84,7 +84,7 @@ fn is_registry(first: &str) -> bool {
     first.contains(['.', ':']) || first == "localhost"
 }
 
-/// Returns a reference that a person means as written: runtimes look for `Apache/rocketmq` on a host named `Apache`.
+/// Reads a reference, and refuses one such as `Apache/rocketmq`: runtimes would look for it on a host named `Apache`.
 fn clear(text: &str) -> Option<Reference<'_>> {
     Reference::parse(text).filter(|found| found.registry.is_none_or(is_registry))
 }

@@ -23,8 +23,7 @@ pub const NAME: Format = Format {
 pub const SECRET_NAME: Format = Format {
     expected: "the name of a Secret",
     help: "write the name of a Secret in the namespace of the release, not its content",
-    pattern: NAME.pattern,
-    check: NAME.check,
+    ..NAME
 };
 
 /// The key of a label that is only read, such as one of a node.

@@ -135,7 +135,7 @@ fn takes_blanks(head: &str) -> bool {
 }
 
 /// Returns true when Java takes a second option in the text for a part of the first.
-pub fn hides_option(text: &str) -> bool {
+pub(crate) fn hides_option(text: &str) -> bool {
     text.starts_with('-') && [" -D", " -X", " --"].iter().any(|start| text.contains(start))
 }
 

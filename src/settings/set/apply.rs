@@ -1,10 +1,10 @@
 //! Writing the assignments of an expression into the merged tree.
 
-use super::{Assignment, Part, Reading, Step, parse, value::stamp};
+use super::{Assignment, Part, Reading, parse, value::stamp};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::settings::merge::merge;
 use crate::source::{Location, SourceId, Span};
-use crate::yaml::{Entry, Mapping, Node, Value};
+use crate::yaml::{Entry, Mapping, Node, Step, Value};
 
 /// Reads an expression and writes its values into the tree.
 ///
@@ -15,13 +15,13 @@ pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, reading: &
     if matches!(reading, Reading::Json) && text.trim_start().starts_with('{') {
         return apply_object(tree, text, source);
     }
-    for Assignment { path, value } in parse(text, Some(source), reading)? {
-        let mut way = path.into_iter();
-        if let Some(Step { part: Part::Key(key), location }) = way.next() {
-            set_key(tree, (key, location), way, value)?;
-        }
+    let assignments = parse(text, Some(source), reading)?;
+    let mut root = Node::generated(std::mem::take(tree));
+    let done = assignments.into_iter().try_for_each(|assignment| assign(&mut root, assignment));
+    if let Value::Mapping(changed) = root.value {
+        *tree = changed;
     }
-    Ok(())
+    done
 }
 
 /// `--set-json '{…}'`: a whole tree.
@@ -40,64 +40,43 @@ fn apply_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result<(), 
     Ok(())
 }
 
-type Way = std::vec::IntoIter<Step>;
-
-fn set_key(
-    mapping: &mut Mapping,
-    (key, key_location): (String, Option<Location>),
-    mut way: Way,
-    value: Node,
-) -> Result<(), Diagnostics> {
-    let Some(next) = way.next() else {
-        mapping.insert(Entry { key, key_location, value });
-        return Ok(());
-    };
-    if mapping.get(&key).is_none_or(|entry| entry.value.value == Value::Null) {
-        mapping.insert(Entry { key: key.clone(), key_location, value: empty_for(&next, key_location) });
+fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result<(), Diagnostics> {
+    let null = Node { value: Value::Null, location: value.location };
+    let mut above: Option<&Part> = None;
+    for (number, part @ (step, written)) in path.iter().enumerate() {
+        // The place of the collection that this step leads into: its key, or for an item this step.
+        let (is_item, location) = match above.replace(part) {
+            Some((Step::Key(_), key)) => (false, *key),
+            other => (other.is_some(), *written),
+        };
+        let (empty, wanted) = match step {
+            Step::Key(_) => (Value::Mapping(Mapping::new()), "mapping"),
+            Step::Index(_) => (Value::Sequence(Vec::new()), "list"),
+        };
+        // As in Helm, a key also replaces an item that is no mapping.
+        if node.value == Value::Null || (is_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
+            *node = Node { value: empty, location };
+        }
+        let found = node.value.type_name();
+        let child = match (step, &mut node.value) {
+            (Step::Key(key), Value::Mapping(mapping)) => {
+                if number + 1 == path.len() || mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null) {
+                    mapping.insert(Entry { key: key.clone(), key_location: *written, value: null.clone() });
+                }
+                mapping.get_mut(key).map(|entry| &mut entry.value)
+            }
+            (Step::Index(index), Value::Sequence(items)) => {
+                items.resize(items.len().max(index + 1), null.clone());
+                items.get_mut(*index)
+            }
+            _ => None,
+        };
+        node = child.ok_or_else(|| {
+            let message = say!("the path goes through a {}, but the value there is {}", wanted, found);
+            let help = "set the whole value with `--set-json`, or change the file that gives it";
+            Diagnostic::error(code::INVALID_SET, message).at(location).help(help)
+        })?;
     }
-    let Some(entry) = mapping.get_mut(&key) else { return Ok(()) };
-    match (next.part, &mut entry.value.value) {
-        (Part::Key(inner), Value::Mapping(below)) => set_key(below, (inner, next.location), way, value),
-        (Part::Index(index), Value::Sequence(items)) => set_index(items, index, way, value),
-        (part, found) => Err(wrong_way(&part, found, key_location).into()),
-    }
-}
-
-fn set_index(items: &mut Vec<Node>, index: usize, mut way: Way, value: Node) -> Result<(), Diagnostics> {
-    if items.len() <= index {
-        items.resize(index + 1, Node { value: Value::Null, location: value.location });
-    }
-    let Some(item) = items.get_mut(index) else { return Ok(()) };
-    let Some(next) = way.next() else {
-        *item = value;
-        return Ok(());
-    };
-    let wants_mapping = matches!(next.part, Part::Key(_));
-    if item.value == Value::Null || (wants_mapping && item.as_mapping().is_none()) {
-        *item = empty_for(&next, next.location);
-    }
-    match (next.part, &mut item.value) {
-        (Part::Key(inner), Value::Mapping(below)) => set_key(below, (inner, next.location), way, value),
-        (Part::Index(index), Value::Sequence(below)) => set_index(below, index, way, value),
-        (part, found) => Err(wrong_way(&part, found, next.location).into()),
-    }
-}
-
-fn empty_for(next: &Step, location: Option<Location>) -> Node {
-    let value = match next.part {
-        Part::Key(_) => Value::Mapping(Mapping::new()),
-        Part::Index(_) => Value::Sequence(Vec::new()),
-    };
-    Node { value, location }
-}
-
-fn wrong_way(part: &Part, found: &Value, location: Option<Location>) -> Diagnostic {
-    let wanted = match part {
-        Part::Key(_) => "mapping",
-        Part::Index(_) => "list",
-    };
-    let message = say!("the path goes through a {}, but the value there is {}", wanted, found.type_name());
-    Diagnostic::error(code::INVALID_SET, message)
-        .at(location)
-        .help("set the whole value with `--set-json`, or change the file that gives it")
+    *node = value;
+    Ok(())
 }

@@ -17,7 +17,7 @@ use scan::Scanner;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::source::{Location, SourceId, Span};
-use crate::yaml::{Node, Value};
+use crate::yaml::{Node, Step, Value};
 
 /// The highest index of a list, as in Helm.
 const INDEX_LIMIT: usize = 65_536;
@@ -25,27 +25,14 @@ const INDEX_LIMIT: usize = 65_536;
 const DEPTH_LIMIT: usize = 30;
 
 /// One `path=value`.
-#[derive(Debug)]
-pub(super) struct Assignment {
-    /// The way to the value: never empty, begins with a key.
-    pub(super) path: Vec<Step>,
-    /// The value.
-    pub(super) value: Node,
+struct Assignment {
+    /// Never empty, and begins with a key.
+    path: Vec<Part>,
+    value: Node,
 }
 
-/// One part of a path with its bytes in the expression.
-#[derive(Debug)]
-pub(super) struct Step {
-    pub(super) part: Part,
-    pub(super) location: Option<Location>,
-}
-
-/// A key or an index.
-#[derive(Debug)]
-pub(super) enum Part {
-    Key(String),
-    Index(usize),
-}
+/// A step of a path with its bytes in the expression.
+type Part = (Step, Option<Location>);
 
 /// Returns the files that a `--set-file` expression names, in order and perhaps twice.
 ///
@@ -69,7 +56,7 @@ pub fn file_paths(expression: &str) -> Result<Vec<String>, Diagnostics> {
 /// # Errors
 ///
 /// `INVALID_SET`; `UNREADABLE_FILE` for a file that the edge did not hand over.
-pub(super) fn parse(text: &str, source: Option<SourceId>, reading: &Reading) -> Result<Vec<Assignment>, Diagnostics> {
+fn parse(text: &str, source: Option<SourceId>, reading: &Reading) -> Result<Vec<Assignment>, Diagnostics> {
     let mut parser = Parser { scanner: Scanner::new(text), source, reading };
     let mut assignments = Vec::new();
     while !parser.scanner.is_at_end() {
@@ -86,13 +73,13 @@ struct Parser<'a> {
 
 impl Parser<'_> {
     /// Reads up to and with the `=`.
-    fn path(&mut self) -> Result<Vec<Step>, Diagnostics> {
+    fn path(&mut self) -> Result<Vec<Part>, Diagnostics> {
         let mut path = Vec::new();
         loop {
             let piece = self.scanner.until(&['=', '[', ',', '.']);
             let location = self.locate(piece.span);
             self.check_key(&piece, &path)?;
-            path.push(Step { part: Part::Key(piece.text), location });
+            path.push((Step::Key(piece.text), location));
             let mut stop = piece.stop;
             while stop == Some('[') {
                 path.push(self.index()?);
@@ -105,7 +92,7 @@ impl Parser<'_> {
         }
     }
 
-    fn check_key(&self, piece: &scan::Piece, path: &[Step]) -> Result<(), Diagnostics> {
+    fn check_key(&self, piece: &scan::Piece, path: &[Part]) -> Result<(), Diagnostics> {
         if matches!(piece.stop, None | Some(',')) {
             let help = "write `key=value`, for a list `key={a,b}`, and for a comma in a value `\\,`";
             return self.error(piece.span, "a key has no value", help);
@@ -117,8 +104,8 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn check_depth(&self, path: &[Step]) -> Result<(), Diagnostics> {
-        let indexes = path.iter().filter(|step| matches!(step.part, Part::Index(_))).count();
+    fn check_depth(&self, path: &[Part]) -> Result<(), Diagnostics> {
+        let indexes = path.iter().filter(|(step, _)| matches!(step, Step::Index(_))).count();
         if indexes <= DEPTH_LIMIT && path.len() - indexes <= DEPTH_LIMIT + 1 {
             return Ok(());
         }
@@ -128,7 +115,7 @@ impl Parser<'_> {
     }
 
     /// Reads the number after a `[`, up to and with the `]`.
-    fn index(&mut self) -> Result<Step, Diagnostics> {
+    fn index(&mut self) -> Result<Part, Diagnostics> {
         let piece = self.scanner.until(&[']']);
         let location = self.locate(piece.span);
         if piece.stop.is_none() {
@@ -138,7 +125,7 @@ impl Parser<'_> {
             return self.error(piece.span, "an index is not a number", "count list items from 0: `list[0]`");
         };
         match usize::try_from(number) {
-            Ok(index) if index <= INDEX_LIMIT => Ok(Step { part: Part::Index(index), location }),
+            Ok(index) if index <= INDEX_LIMIT => Ok((Step::Index(index), location)),
             _ => {
                 let message = say!("the index {} does not lie between {} and {}", number, 0, INDEX_LIMIT);
                 self.error(piece.span, message, "count list items from 0: `list[0]`")

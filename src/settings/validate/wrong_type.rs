@@ -81,7 +81,6 @@ fn general(kind: &Kind) -> &'static str {
         Kind::Texts(_) | Kind::Rows(_) | Kind::Objects(_) => {
             "write a list: one item per line, each after `- `, a dash and a space"
         }
-        Kind::Text { .. } | Kind::Choice { .. } => "put it in quotes",
         _ => "write a mapping: one `key: value` per line, indented below the key",
     }
 }

@@ -18,9 +18,9 @@ const FULL: &str = r#"{
     "nodes": [{"name": "a", "address": "10.0.0.1"}],
     "image": {"pullSecrets": ["s"]},
     "broker": {
-        "groupOverrides": {"0": {"brokerName": "b", "peers": ["n0-a:1"], "storePath": "/a", "uid": 5}},
+        "groupOverrides": {"0": {"brokerName": "b", "peers": ["n0-a:1"], "storePath": "/a", "uid": 5}, "1": {}},
         "config": {"a": "1"}, "configUnchecked": {"b": "2"}, "labels": {"c": "d"},
-        "affinity": {"nodeAffinity": {}}, "sidecars": [{"name": "x"}], "probes": {"startup": {"periodSeconds": 1}},
+        "affinity": {"nodeAffinity": {}}, "sidecars": [{"name": "x"}], "probes": {"startup": {"periodSeconds": 2.5}},
         "jvm": {"options": ["-Xss1m"]}
     },
     "metrics": {"exporter": {"tolerations": [{"key": "a"}]}},

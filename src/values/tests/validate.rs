@@ -4,13 +4,8 @@ use crate::diagnostic::Diagnostic;
 use crate::source::{SourceId, Sources};
 use crate::values::{Input, Loaded, load};
 
-struct Given {
-    sources: Sources,
-    inputs: Vec<Input>,
-}
-
 /// `text` is a file, or an expression when it begins with an option: `--set a=b`.
-fn given(text: &str) -> Given {
+fn given(text: &str) -> (Sources, [Input; 1]) {
     let mut sources = Sources::new();
     let mut option = |name: &str, make: fn(SourceId) -> Input| {
         let expression = text.strip_prefix(name)?.strip_prefix(' ')?;
@@ -20,12 +15,12 @@ fn given(text: &str) -> Given {
         .or_else(|| option("--set-string", Input::SetString))
         .or_else(|| option("--set-json", Input::SetJson))
         .unwrap_or_else(|| Input::File(sources.add("values.yaml", text)));
-    Given { sources, inputs: vec![input] }
+    (sources, [input])
 }
 
 /// One line per finding: `CODE line:col message | help`.
 pub(super) fn findings(text: &str) -> Vec<String> {
-    let Given { sources, inputs } = given(text);
+    let (sources, inputs) = given(text);
     let report = load(&sources, &inputs);
     assert_eq!(report.value.is_some(), !report.diagnostics.has_errors(), "{text}");
     let line = |diagnostic: &Diagnostic| {
@@ -38,7 +33,7 @@ pub(super) fn findings(text: &str) -> Vec<String> {
 }
 
 pub(super) fn loaded(text: &str) -> Loaded {
-    let Given { sources, inputs } = given(text);
+    let (sources, inputs) = given(text);
     load(&sources, &inputs).value.unwrap_or_else(|| panic!("{text}: {:?}", findings(text)))
 }
 
