@@ -45,26 +45,33 @@ impl Accounts {
         }
         let (mut names, mut secrets, mut users) = (BTreeSet::new(), Vec::new(), Vec::new());
         let admin_secret = format!("{release}-admin");
-        let admin = self.accounts.iter().position(|account| text(account, "admin") == "true");
+        let mut has_admin = false;
         for (index, account) in self.accounts.iter().enumerate() {
             let (name, password) = (text(account, "accessKey"), text(account, "secretKey"));
             if !format::USER_NAME.accepts(&name) || !is_password(&password) {
                 let help = "make other accounts for their clients: `rmq` takes letters, digits, `-`, `_` and `.`, and no blanks, quotes \
                             or backslashes in a password";
+                let name = if name.is_empty() { format!("accounts[{index}]") } else { name };
                 remarks.add("accounts are left out, because their name or password cannot be kept: {}", help, &name);
                 continue;
             }
             let password = ("password", password);
-            if Some(index) == admin {
+            let is_admin = text(account, "admin") == "true";
+            if is_admin && !has_admin {
+                has_admin = true;
                 secrets.push((admin_secret.clone(), vec![("username", name), password]));
                 continue;
+            }
+            if is_admin {
+                let help = "write `rules` for what their clients do: `rmq` keeps only one administrator";
+                remarks.add("accounts lose `admin: true` and keep only their rules: {}", help, &name);
             }
             let secret = free_name(release, &name, &mut names);
             let rules = rules(account, &name, remarks);
             users.push(mapping([("name", name.into()), ("secret", secret.as_str().into()), ("rules", rules)]));
             secrets.push((secret, vec![password]));
         }
-        if admin.is_none() {
+        if !has_admin {
             let help = "make a Secret with `username` and `password` of a new one";
             remarks.add("no account may do everything, and the new brokers need such a one: {}", help, &admin_secret);
         }

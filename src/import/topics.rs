@@ -20,7 +20,7 @@ const BY_HAND: &str = "create them with `mqadmin updateTopic`, or rename them wi
 pub(super) struct Topics(BTreeMap<String, Topic>);
 
 struct Topic {
-    queues: i64,
+    queues: Option<i64>,
     permission: i64,
     is_ordered: bool,
     attributes: BTreeMap<String, String>,
@@ -31,8 +31,9 @@ impl Topics {
     pub(super) fn add(&mut self, table: &Node) {
         for entry in table.as_mapping().into_iter().flatten() {
             let topic = Topic::from(&entry.value);
-            let known = self.0.get(&entry.key).map_or(0, |known| known.queues);
-            self.0.insert(entry.key.clone(), Topic { queues: topic.queues.saturating_add(known), ..topic });
+            let known = self.0.get(&entry.key).and_then(|known| known.queues);
+            let queues = known.into_iter().chain(topic.queues).reduce(i64::saturating_add);
+            self.0.insert(entry.key.clone(), Topic { queues, ..topic });
         }
     }
 
@@ -45,7 +46,7 @@ impl From<&Node> for Topic {
     fn from(node: &Node) -> Self {
         let attributes = node.get("attributes").and_then(Node::as_mapping).into_iter().flatten();
         Self {
-            queues: number(node, "writeQueueNums").unwrap_or(0),
+            queues: number(node, "writeQueueNums"),
             permission: number(node, "perm").unwrap_or(READ | WRITE),
             is_ordered: text(node, "order") == "true",
             attributes: attributes.filter_map(|one| Some((one.key.clone(), one.value.as_str()?.to_owned()))).collect(),
@@ -80,7 +81,7 @@ impl Topic {
         };
         let kind =
             self.kind().filter(|kind| *kind != MessageType::Normal).map_or(Value::Null, |kind| kind.word().into());
-        let queues = Value::Int(self.queues.clamp(1, MOST_QUEUES));
+        let queues = self.queues.map_or(Value::Null, |queues| queues.clamp(1, MOST_QUEUES).into());
         Some(mapping([("name", name.into()), ("queues", queues), ("type", kind), ("allow", allow)]))
     }
 
@@ -90,7 +91,7 @@ impl Topic {
     }
 
     fn remark(&self, name: &str, remarks: &mut Remarks) {
-        if self.queues > MOST_QUEUES {
+        if self.queues.is_some_and(|queues| queues > MOST_QUEUES) {
             let sentence = "topics get {} queues in each broker group, and had more: {}";
             let help = "set `broker.groups`, so that there are more in all";
             remarks.add_with(sentence, vec![MOST_QUEUES.to_string()], help, name);

@@ -118,6 +118,30 @@ fn brokers_are_added_up_whether_in_files_or_in_one_stream() {
 }
 
 #[test]
+fn a_topic_without_a_number_of_queues_gets_the_default() {
+    let desk = Desk::new("no-queues");
+    desk.write("a.json", r#"{"topicConfigTable":{"orders":{"perm":6}}}"#);
+    assert_eq!(desk.done("import a.json").0, "topics:\n- name: orders\n");
+}
+
+#[test]
+fn no_account_and_no_administrator_is_lost_in_silence() {
+    let desk = Desk::new("administrators");
+    for (accounts, want) in [
+        ("{accessKey: a, secretKey: 'b c', admin: true}", "the new brokers need such a one: `rocketmq-admin`"),
+        (
+            "{accessKey: a, secretKey: x, admin: true}, {accessKey: b, secretKey: x, admin: true}",
+            "accounts lose `admin: true` and keep only their rules: `b`",
+        ),
+        ("{secretKey: x}", "cannot be kept: `accounts[0]`"),
+    ] {
+        desk.write("acl.yml", format!("accounts: [{accounts}]"));
+        let (_, said) = desk.done("import acl.yml --message-format concise");
+        assert!(said.contains(want), "{accounts}: {said}");
+    }
+}
+
+#[test]
 fn what_cannot_be_read_is_refused_with_its_cause() {
     let desk = Desk::new("refused");
     desk.write("half.json", desk.read("metadata.json").get(..500).unwrap());
