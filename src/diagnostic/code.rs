@@ -135,7 +135,7 @@ codes! {
     NOT_EDITABLE = 61 "not-editable";
     /// `--without` names neither a node nor a Pod of the cluster.
     NOT_THERE = 62 "not-there";
-    /// Manifests do not say enough to tell what comes of a loss.
+    /// Manifests do not say enough to tell what comes of a loss, or at which addresses brokers answer.
     OUTCOME_UNKNOWN = 63 "outcome-unknown";
     /// Two descriptions of a cluster have nothing in common.
     NOTHING_IN_COMMON = 64 "nothing-in-common";

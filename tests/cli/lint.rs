@@ -247,10 +247,7 @@ fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
         (&shut, "cannot work\n  the name servers have no fixed port outside"),
         (&open, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
         (&on_nodes, "NODE:9876 (mq-namesrv)"),
-        (
-            &on_nodes.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"),
-            "leads to the proxies, not to brokers",
-        ),
+        (&on_nodes.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "leads to the proxies, not to brokers"),
         (
             &open.replace(", nodePort: 30876", ""),
             "client:\n  NODE:PORT\n\nTCP connections that must be let through:\n  192.0.2.11",

@@ -23,11 +23,12 @@ const MOST_MEMORY: f64 = 2.0;
 /// Work on so many objects: its name, its input, and the words of the call before the name of the file.
 type Case = (&'static str, fn(usize) -> String, &'static [&'static str]);
 
-const CASES: [Case; 5] = [
+const CASES: [Case; 6] = [
     ("--harden, broker StatefulSets", brokers, &["post-render", "--harden"]),
     ("--harden, the same as one list", list_of_brokers, &["post-render", "--harden"]),
     ("--harden, all in one broker group", one_group, &["post-render", "--harden"]),
     ("lint, all in one broker group", one_group, &["lint"]),
+    ("plan, every broker restarts", stored_brokers, &["plan"]),
     ("20 patches of each StatefulSet", patches, &["render", "-f"]),
 ];
 
@@ -39,10 +40,13 @@ pub fn print() -> Result<bool> {
     for (number, (name, input, words)) in CASES.into_iter().enumerate() {
         let call = |objects: usize| -> Result<Subject> {
             let file = file(&format!("{number}-{objects}"), &input(objects))?;
+            let earlier =
+                || self::file(&format!("{number}-{objects}-before"), &input(objects).replace(":4.9.7", ":4.9.6"));
+            let before = (words == ["plan"]).then(earlier).transpose()?;
             let rmq = rmq.clone();
             let call = move || {
                 let mut command = Command::new(&rmq);
-                command.args(words).arg(&file);
+                command.args(words).args(&before).arg(&file);
                 command
             };
             Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
@@ -81,6 +85,13 @@ fn file(name: &str, text: &str) -> Result<PathBuf> {
 /// Returns the objects of a chart that gives every broker a StatefulSet, a Service and a config file of its own.
 fn brokers(count: usize) -> String {
     grouped(count, |index| (index / 2, index % 2))
+}
+
+/// Returns the same with the messages in claims, so that a restart loses none.
+fn stored_brokers(count: usize) -> String {
+    let mount = r#""volumeMounts": [{"name": "data", "mountPath": "/home/rocketmq/store"}, "#;
+    let claim = r#""volumeClaimTemplates": [{"metadata": {"name": "data"}}], "replicas""#;
+    brokers(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim)
 }
 
 /// Returns the same with one `brokerName` for all of them.
