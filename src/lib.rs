@@ -27,7 +27,10 @@
 //! |---|---|
 //! | `cluster::recognise` | [`foreign`] |
 //! | `marked::Found` | [`marked::Stretch`] |
-//! | `yaml::colon::advice` | no longer used |
+//! | `settings::Later`, `yaml::colon::advice` | no longer used |
+//!
+//! Structs have gained fields. Fields that hold a reason, such as the error of a [`cluster::model::Known`], are a
+//! [`diagnostic::Sentence`] where they were a `String`: it reads as a `str`, and `into()` makes a `String` of it.
 
 #[cfg(feature = "cli")]
 pub mod cli;
@@ -37,9 +40,9 @@ pub mod coredns;
 pub mod diagnostic;
 pub mod digest;
 pub mod documents;
+mod early_return;
 pub mod editor;
 pub mod foreign;
-mod guard;
 pub mod import;
 pub mod install;
 pub mod lint;

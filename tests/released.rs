@@ -90,6 +90,24 @@ fn a_program_reads_and_makes_findings() {
 }
 
 #[test]
+fn a_program_asks_what_was_recognised() {
+    let mut sources = Sources::new();
+    let file = sources.add("stream.yaml", rendered("minimal"));
+    let done = pipeline::post_render(&sources, file, &Config::default(), &RequestedRelease::default());
+    let found = done.value.unwrap().found;
+    let broker = found.parts.iter().find(|part| part.role == rmq::cluster::Role::Broker).unwrap();
+    let workload = found.workload(broker).unwrap();
+    let (group, store): (Result<_, String>, Result<_, String>) = (found.group(workload), found.store(broker));
+    assert!(group.unwrap().len() == 1 && store.unwrap().1.unwrap().size_limit.is_none());
+    assert!(workload.volumes.iter().any(|volume| volume.size_limit.is_some()));
+    assert!(broker.evidence.iter().any(|sign| sign.text == "it declares port 10911"));
+    let model = Model::of_manifests(&found, &sources);
+    assert_eq!(model.brokers.iter().flat_map(|brokers| &brokers.teams).map(|team| team.pods.len()).sum::<usize>(), 3);
+    let words: String = model.road.words("values", "manifests");
+    assert_eq!(words, "manifests");
+}
+
+#[test]
 fn the_manual_shows_the_program_that_is_tried() {
     let read = |path: &str| std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     let tried: String = read("src/lib.rs")
@@ -210,7 +228,7 @@ released! {
     rocketmq::version { Dashboard Version }
     secret { MASK Text hide hide_in_quotes is_group is_name places }
     settings {
-        Field Fields Fragment Kind Language PortRange Quantity Said default each fields_below find find_path read schema
+        Field Fields Fragment Kind Language Later PortRange Quantity Said default each fields_below find find_path read schema
         without_secrets
     }
     settings::format {

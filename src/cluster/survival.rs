@@ -138,7 +138,7 @@ pub(crate) fn outcome(model: &Model, loss: &Loss) -> Known<Outcome> {
     let gone = &Gone::of(model, loss);
     let mut fates = Vec::new();
     for brokers in &model.brokers {
-        for team in brokers.teams.as_ref().map_err(Clone::clone)? {
+        for team in brokers.known_teams()? {
             let case = Case { model, brokers, team, gone };
             let fate = case.fate(hit(team, gone))?;
             fates.push((case, fate));
@@ -365,13 +365,13 @@ fn is_wiped_out(team: &Team, gone: &Gone) -> bool {
 /// A broker without a node of its own can run on another one than that whose address clients dial.
 fn is_address_gone(brokers: &Brokers, gone: &Gone) -> bool {
     let is_of_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
-    let is_free = brokers.teams.iter().flatten().any(|team| team.nodes.is_empty());
+    let is_free = brokers.teams.iter().any(|team| team.nodes.is_empty());
     gone.nodes > 0 && is_of_node && is_free && brokers.exposure == Exposure::NodePort
 }
 
 impl Model {
     fn teams(&self) -> impl Iterator<Item = &Team> {
-        let of_brokers = self.brokers.iter().flat_map(|brokers| brokers.teams.iter().flatten());
+        let of_brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
         let controllers = self.controllers.iter().map(|controllers| &controllers.team);
         of_brokers.chain(controllers).chain(&self.registries)
     }

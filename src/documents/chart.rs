@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::{Document, is_empty};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use crate::yaml::{self, Node};
 
 const SOURCE: &str = "# Source: ";

@@ -11,8 +11,8 @@
 
 mod by_namespace;
 mod config;
+mod config_keys;
 mod container;
-mod entries;
 mod environment;
 pub mod evidence;
 mod files;
@@ -43,8 +43,8 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use config::{Config, ConfigMap, ConfigText, FileId};
+pub(crate) use config_keys::{ELECTING, Entries, entries, entries_of};
 pub use container::{Container, texts};
-pub(crate) use entries::{ELECTING, Entries, entries, entries_of};
 pub use environment::{Environment, Variable, refers_to};
 pub use evidence::{Evidence, Sign};
 pub use finder::Finder;
@@ -66,7 +66,7 @@ pub use workload::{MOST_PODS, Nodes, Workload, required};
 pub use crate::cluster::Listener;
 use crate::cluster::{Fact, Role};
 use crate::documents::Identity;
-use crate::guard::only_if;
+use crate::early_return::only_if;
 pub use crate::rocketmq::Image;
 use crate::yaml::FieldPath;
 

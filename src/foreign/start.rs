@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::Role;
 use super::shell::{self, Command, End};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use crate::yaml::{FieldPath, Node};
 
 /// What a container runs, as far as its `command` and `args` tell.

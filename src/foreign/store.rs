@@ -11,7 +11,7 @@ use super::workload::Nodes;
 use super::{Config, Container, FileId, Found, Part, Role, Workload};
 use crate::cluster::Fact;
 use crate::diagnostic::{Sentence, say};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use crate::rocketmq::Version;
 use crate::values::PersistenceType;
 use crate::yaml::{Node, Value};

@@ -14,7 +14,7 @@ impl Picture {
     /// Takes the picture of what manifests describe; without `access` they do not tell who comes in.
     pub fn of_manifests(model: &Model, access: Option<&Access>, faults: &[Fault]) -> Self {
         let scene = Scene::of(model, access, faults);
-        let teams: Vec<&Team> = model.brokers.iter().flat_map(|one| one.teams.iter().flatten()).collect();
+        let teams: Vec<&Team> = model.brokers.iter().flat_map(|one| &one.teams).collect();
         let is_row = teams.len() <= ROW && teams.iter().all(|team| team.pods.len() == 1);
         let nodes = named_nodes(&teams);
         let rows = [
@@ -33,7 +33,7 @@ impl Picture {
         });
         let mut brokers: Vec<Vec<Pod>> = Vec::new();
         for one in &model.brokers {
-            match &one.teams {
+            match one.known_teams() {
                 Ok(teams) => brokers.extend(teams.iter().map(|team| scene.pods(team, &nodes))),
                 Err(_) => brokers.push(vec![scene.whole(one)]),
             }
@@ -190,7 +190,7 @@ fn copies(model: &Model) -> Option<Copies> {
     let controllers = model.controllers.iter().map(|found| *found.replicas).min();
     let mut least: Option<Copies> = None;
     for brokers in &model.brokers {
-        let (teams, mode) = (brokers.teams.as_ref().ok()?, *brokers.mode.as_ref().ok()?);
+        let (teams, mode) = (brokers.known_teams().ok()?, *brokers.mode.as_ref().ok()?);
         let needs = brokers.acknowledged.as_ref().ok()?.needs;
         for team in teams {
             let copies = Copies::of(mode, u32::try_from(team.pods.len()).ok()?, needs, controllers);

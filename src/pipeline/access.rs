@@ -7,8 +7,8 @@ use crate::cluster::model::Road;
 use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{Advertised, Fact, Listener, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, Severity, code, say};
+use crate::early_return::only_if;
 use crate::foreign::{Config, Found, Part, Service, ServicePort, Workload};
-use crate::guard::only_if;
 use crate::source::Sources;
 use crate::values::{Exposure, Input};
 

@@ -59,7 +59,7 @@ fn release_of(sources: &Sources, file: SourceId) -> Option<RequestedRelease> {
             let name = object.node.at(&label).and_then(Node::as_str).map(str::to_owned);
             let is_ours = is_rendered(object.node) && object.identity.kind == "StatefulSet";
             let namespace = object.identity.namespace.clone();
-            is_ours.then(|| RequestedRelease { name, namespace, helm_namespace: None })
+            is_ours.then_some(RequestedRelease { name, namespace, helm_namespace: None })
         })
     })
 }

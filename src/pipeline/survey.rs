@@ -7,8 +7,8 @@ use crate::cluster::model::{Fault, Model};
 use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
 use crate::documents;
+use crate::early_return::only_if;
 use crate::foreign::{ConfigText, FileId, Found, Place};
-use crate::guard::only_if;
 use crate::source::{Location, SourceId, Sources};
 
 /// What manifests tell of a cluster.

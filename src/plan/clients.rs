@@ -7,8 +7,8 @@ use super::kubernetes::called;
 use super::side::{Comparison, Pair, Side};
 use super::{Effect, Severity};
 use crate::cluster::Role;
+use crate::early_return::only_if;
 use crate::foreign::{Image, Part, Workload};
-use crate::guard::only_if;
 use crate::rocketmq::Version;
 
 /// Returns the addresses at which clients find name servers and proxies, each with its Service.

@@ -28,6 +28,10 @@ pub(crate) use quoted::unquote;
 pub use schema::{default, schema};
 pub use secret::without_secrets;
 
+/// The first release had it: programs may name it.
+#[doc(hidden)]
+pub type Later = &'static [&'static str];
+
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
 use crate::source::Sources;
 use crate::yaml::Node;

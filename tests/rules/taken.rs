@@ -75,7 +75,6 @@ fn two_items_of_one_name_are_refused() {
         ),
         (r#"broker.groupOverrides={"0": {"storePath": "/tmp/"}}"#, "broker.groupOverrides.0.storePath"),
         (r#"broker.groupOverrides={"0": {"storePath": "/"}}"#, "broker.groupOverrides.0.storePath"),
-        (r#"broker.sidecars=[{"name": "coordinator", "image": "x"}]"#, "broker.sidecars[0].name"),
         (
             r#"broker.extraVolumeMounts=[{"name": "tmp", "mountPath": "/run/broker.conf"}]"#,
             "broker.extraVolumeMounts[0].mountPath",
@@ -90,4 +89,12 @@ fn two_items_of_one_name_are_refused() {
         let paths: Vec<_> = outcome.diagnostics.iter().filter_map(|finding| finding.path.clone()).collect();
         assert!(outcome.manifests.is_none() && paths.contains(&want.to_owned()), "{set}: {paths:?}");
     }
+}
+
+#[test]
+fn a_sidecar_of_the_first_release_keeps_the_name_coordinator() {
+    let outcome = render("values.yaml", "broker: {sidecars: [{name: coordinator, image: x}]}", None, &[]);
+    let manifests = rmq::output::manifest::yaml(&outcome.manifests.unwrap().objects);
+    let count = |name: &str| manifests.matches(&format!("name: {name}\n")).count();
+    assert_eq!((count("coordinator"), count("rmq-coordinator")), (1, 1));
 }

@@ -63,11 +63,13 @@ pub enum Road {
 
 impl Road {
     /// Returns the words for whoever reads them: what values call one thing, manifests call another.
-    pub fn words(self, values: impl Into<Sentence>, manifests: impl Into<Sentence>) -> Sentence {
-        match self {
-            Self::Values => values.into(),
-            Self::Manifests => manifests.into(),
-        }
+    pub fn words(self, values: impl Into<String>, manifests: impl Into<String>) -> String {
+        if self == Self::Values { values.into() } else { manifests.into() }
+    }
+
+    /// As [`Self::words`], for sentences that are known in Chinese.
+    pub(crate) fn sentence(self, values: impl Into<Sentence>, manifests: impl Into<Sentence>) -> Sentence {
+        if self == Self::Values { values.into() } else { manifests.into() }
     }
 }
 
@@ -134,7 +136,9 @@ pub struct Brokers {
     /// How clients outside come in.
     pub exposure: Exposure,
     /// The groups; none where others of the same group are described elsewhere, and tell of it.
-    pub teams: Known<Vec<Team>>,
+    pub teams: Vec<Team>,
+    /// Why the groups are not known; then there are none.
+    pub unknown_teams: Option<Sentence>,
     /// What it takes until a message counts as stored.
     pub acknowledged: Known<Acknowledged>,
 }
@@ -149,6 +153,11 @@ pub struct Acknowledged {
 }
 
 impl Brokers {
+    /// Returns the groups, or why they are not known.
+    pub(crate) fn known_teams(&self) -> Known<&[Team]> {
+        self.unknown_teams.clone().map_or(Ok(&self.teams), Err)
+    }
+
     /// Returns true when the members of a group are known to stay equal in this way.
     pub fn is_in(&self, mode: Mode) -> bool {
         self.mode.as_ref() == Ok(&mode)

@@ -38,7 +38,8 @@ fn brokers(cluster: &Cluster) -> Brokers {
         claim_size: brokers.claim_size.clone(),
         advertised: Ok(advertised(cluster)),
         exposure: *cluster.external.exposure,
-        teams: Ok(cluster.groups.iter().map(|group| team(cluster, group)).collect()),
+        teams: cluster.groups.iter().map(|group| team(cluster, group)).collect(),
+        unknown_teams: None,
         acknowledged: Ok(cluster.into()),
     }
 }

@@ -126,29 +126,20 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
     for pod in PODS {
         let security = of_security(cluster, pod.field);
         let joined: &[&str] = if pod.field == "toolbox" && is_joined(cluster) { &["JOINED"] } else { &[] };
+        let join: &[&str] = if pod.field == "broker" && is_joined(cluster) { &["join"] } else { &[] };
         let mut check = |lists: &[&str], key: &str, reserved: &[&[&str]]| {
             check_names(input, pod.field, lists, key, &reserved.concat(), diagnostics);
         };
         check(&["extraEnv"], "name", &[pod.env, security.env, joined]);
         check(&["extraVolumes"], "name", &[pod.volumes, security.volumes, OF_ACCOUNTS]);
         check(&["extraVolumeMounts"], "mountPath", &[&mounts(cluster, &pod), security.mounts]);
-        check(
-            &["initContainers", "sidecars"],
-            "name",
-            &[&[pod.container, "own-name"], OF_ACCOUNTS, &helpers(cluster, &pod)],
-        );
+        check(&["initContainers", "sidecars"], "name", &[&[pod.container, "own-name"], OF_ACCOUNTS, join]);
     }
     store_paths(input, cluster, diagnostics);
 }
 
 fn is_joined(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
-}
-
-/// Returns the containers that only the brokers of some clusters have beside them.
-fn helpers(cluster: &Cluster, pod: &Pod) -> Vec<&'static str> {
-    let all = [(cluster.has_coordinator(), "coordinator"), (is_joined(cluster), "join")];
-    all.into_iter().filter(|(is_there, _)| *is_there && pod.field == "broker").map(|(_, name)| name).collect()
 }
 
 fn mounts<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a str> {

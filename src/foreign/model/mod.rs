@@ -4,7 +4,7 @@ mod lineup;
 mod operator;
 
 use crate::diagnostic::{Sentence, say};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
@@ -156,7 +156,8 @@ impl Manifests<'_> {
                 let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
                 acknowledged(&settings?, mode, largest(lineup::Group::size), is_v5)
             }),
-            teams: groups.map(|groups| groups.iter().map(|group| group.team.clone()).collect()),
+            teams: own.iter().map(|group| group.team.clone()).collect(),
+            unknown_teams: groups.err(),
             mode,
             version,
             advertised: config.clone().and_then(|config| advertised(&config)),

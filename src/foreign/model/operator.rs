@@ -28,7 +28,8 @@ pub(super) fn brokers(workload: &Workload, operated: &Operated) -> Brokers {
         claim_size: if is_claim { workload.volumes.first().and_then(|claim| claim.claim_size.clone()) } else { None },
         advertised: Err(why()),
         exposure: Exposure::Inside,
-        teams: Ok((0..operated.groups.min(MOST_PODS)).map(team).collect()),
+        teams: (0..operated.groups.min(MOST_PODS)).map(team).collect(),
+        unknown_teams: None,
         acknowledged: Ok(Acknowledged { needs: 1, holders }),
     }
 }

@@ -3,8 +3,8 @@
 use super::{BROKERS, Extent, Rule, Said, Scene, Server, Settings, hosts};
 use crate::cluster::{ConfigEntry, Listener, Role};
 use crate::diagnostic::{Diagnostic, Sentence, Severity, say};
+use crate::early_return::only_if;
 use crate::foreign::{Service, ServicePort};
-use crate::guard::only_if;
 use crate::lint::code::{BROKER_ADDRESS, INSIDE_ADDRESS, LOOPBACK_ADDRESS, NODE_PORT_DIFFERS, PROXY_ADDRESS};
 use crate::lint::settings::is_open;
 use crate::rocketmq::ports;

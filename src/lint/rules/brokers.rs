@@ -6,8 +6,8 @@ use super::name_servers::told;
 use super::{BROKERS, Extent, Rule, Said, Scene, Server, Settings};
 use crate::cluster::{Role, checks};
 use crate::diagnostic::{Diagnostic, say};
+use crate::early_return::only_if;
 use crate::foreign::FileId;
-use crate::guard::only_if;
 use crate::lint::code::{
     CLUSTERS_MIXED, PROXY_WITHOUT_CLUSTER, ROLE_AND_ID, SLAVE_WITHOUT_MASTER, SYNC_WAITS_FOR_NOBODY,
 };

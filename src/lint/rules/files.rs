@@ -3,9 +3,9 @@
 use super::{Rule, SERVERS, Said, Scene, Server};
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostic, say};
+use crate::early_return::only_if;
 use crate::foreign::volume::{self, Mount, Mounted, VolumeSource, absolute, is_plain};
 use crate::foreign::{Config, FileId};
-use crate::guard::only_if;
 use crate::lint::code::{CONFIG_FOLDER_HIDDEN, CONFIG_NOT_READ, ENDS_AT_ONCE};
 use crate::yaml::Node;
 

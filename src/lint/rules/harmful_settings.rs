@@ -3,7 +3,7 @@
 use super::{BROKERS, Rule, Said, Scene, Server, Settings, hosts};
 use crate::cluster::{ConfigEntry, Role, checks};
 use crate::diagnostic::{Code, Severity};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use crate::lint::code::{
     ACCOUNTS_NOT_KEPT, ACL_WITHOUT_EFFECT, METRICS_ADDRESS, MODES_EXCLUDE, SYNC_WAITS_FOR_NOBODY, TOPICS_BY_MISTAKE,
     UNCLEAN_MASTER,

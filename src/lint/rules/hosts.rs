@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use super::{Scene, Server};
 use crate::diagnostic::{Sentence, Severity, say};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 
 /// How grave something is, what is wrong, and the way out.
 pub(super) type Fault = (Severity, Sentence, Sentence);

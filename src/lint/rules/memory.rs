@@ -2,8 +2,8 @@
 
 use super::{Rule, SERVERS, Said, Scene, Server};
 use crate::diagnostic::{Diagnostic, say};
+use crate::early_return::only_if;
 use crate::foreign::{Variable, java_size};
-use crate::guard::only_if;
 use crate::lint::code::{ENDS_AT_ONCE, NO_HEAP, OVERRIDDEN_OPTION};
 use crate::rocketmq::Version;
 

@@ -3,9 +3,9 @@
 use super::ports::consequence;
 use super::{Rule, SERVERS, Said, Scene, Server};
 use crate::diagnostic::{Diagnostic, say};
+use crate::early_return::only_if;
 use crate::foreign::volume::{self, Mount, absolute, is_plain};
 use crate::foreign::{Image, hook, is_shell, shell};
-use crate::guard::only_if;
 use crate::lint::code::{ENDS_AT_ONCE, HOOK_FAILS};
 use crate::yaml::Node;
 

@@ -3,9 +3,9 @@
 use super::{Rule, SERVERS, Said, Scene, Server};
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostic, Sentence, say};
+use crate::early_return::only_if;
 use crate::foreign::shell::{self, End};
 use crate::foreign::{Call, Program, is_shell, refers_to};
-use crate::guard::only_if;
 use crate::lint::code::{ENDS_AT_ONCE, IGNORED_WORD};
 use crate::source::Location;
 

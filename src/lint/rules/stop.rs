@@ -2,8 +2,8 @@
 
 use super::{BROKERS, Rule, SERVERS, Said, Scene, Server};
 use crate::diagnostic::{Diagnostic, say};
+use crate::early_return::only_if;
 use crate::foreign::{calls_for_stop, hook, shell};
-use crate::guard::only_if;
 use crate::lint::code::{SHELL_IN_FRONT, TIME_TO_STOP};
 use crate::yaml::Value;
 

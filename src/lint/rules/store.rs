@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::{BROKERS, Extent, Rule, Said, Scene, Server};
 use crate::cluster::{Role, checks};
 use crate::diagnostic::{Diagnostic, say};
+use crate::early_return::only_if;
 use crate::foreign::Image;
 use crate::foreign::volume::{Mount, POD, Volume, VolumeSource};
-use crate::guard::only_if;
 use crate::lint::code::{STORE_NOT_WRITABLE, STORE_SHARED};
 use crate::yaml::Node;
 

@@ -46,8 +46,11 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
         .chain(credentials::mount(cluster, Role::Broker));
     let env = Env::default().set("TZ", &cluster.timezone).field("POD_NAME", "metadata.name");
     let env = env.field("POD_NAMESPACE", "metadata.namespace").field("POD_IP", "status.podIP");
+    // Values of the first release may have a container of this name, and must still work.
+    let own = &cluster.brokers.process.workload;
+    let mut names = own.init_containers.iter().chain(&own.sidecars).filter_map(|other| other.get("name")?.as_str());
     let parts = Helper {
-        name: "coordinator",
+        name: if names.any(|name| name == "coordinator") { "rmq-coordinator" } else { "coordinator" },
         command: ["bash", "/etc/rocketmq/coordinator.sh"],
         args: vec!["watch".to_owned(), without.join(" ")],
         env: tls::for_scripts(cluster, env),

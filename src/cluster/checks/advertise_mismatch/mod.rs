@@ -22,12 +22,12 @@ fn check(road: Road, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let is_waiting = brokers.exposure == Exposure::LoadBalancer && advertise.field != "external.advertise";
     let (message, note, help) = match **advertise {
         Advertised::Service if is_open && !is_waiting => (
-            road.words(
+            road.sentence(
                 "`advertise: service` leaves clients outside without an address that they can reach",
                 "`brokerIP1` leaves clients outside without an address that they can reach",
             ),
             "name servers would give them names that only the DNS of the Kubernetes cluster knows",
-            road.words(
+            road.sentence(
                 "set `external.advertise` to `address`, or to `name` with DNS or hosts lines for the clients",
                 "set `brokerIP1` of each broker to the address of its node",
             ),

@@ -28,7 +28,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                 .error(CHECK.code, message)
                 .label(second.name.location, "the same name here")
                 .note("name servers keep one address for each broker name and id, so the groups overwrite each other's routes")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "give each group a `brokerName` of its own, or take the override out",
                     "give each group a `brokerName` of its own, or each of its brokers another `brokerId`",
                 )),

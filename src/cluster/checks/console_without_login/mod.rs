@@ -17,7 +17,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                 .is_outside
                 .error(CHECK.code, "everyone who reaches the console from outside can use it without a login")
                 .note("the console can delete topics, reset the offsets of consumers and send messages")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "set `console.auth.existingSecret` to a Secret with a key `users.properties`, or `console.auth.open: true` if the network is trusted",
                     "make the dashboard ask for a login, or let nobody outside reach its Service",
                 )),

@@ -9,7 +9,7 @@
 use super::Check;
 use crate::cluster::Cluster;
 use crate::diagnostic::{Diagnostics, Sentence, say};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use crate::values::Mode::{self, Controller, Dledger, Replicated};
 
 pub(super) const CHECK: Check = Check::of_values(

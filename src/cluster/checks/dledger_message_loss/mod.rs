@@ -22,7 +22,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             version
             .finding(data_loss(model), CHECK.code, message)
             .note("after a broker was killed, restarted and elected again, its consume queue is cut short, and no consumer can read the messages behind the cut (measured: 933 of 12,374 on 5.5.0, none on 4.9.7)")
-            .help(model.road.words(
+            .help(model.road.sentence(
                 "take `mode: dledger` out for a new cluster; one that exists stays on `version: 4.9.7`",
                 "stay on 4.9.x, or build a cluster in controller mode and move to it",
             )),

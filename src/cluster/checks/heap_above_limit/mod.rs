@@ -26,7 +26,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                 .finding(severity, CHECK.code, message)
                 .label(limit.location, say!("the limit is {}", mebibytes(*limit)))
                 .note(say!("{} what Java itself takes come to {}, the limit is {}; the kernel kills a container that reaches its limit", sum, mebibytes(need(jvm)), mebibytes(*limit)))
-                .help(model.road.words(
+                .help(model.road.sentence(
                     say!("raise `{}` or lower `{}.jvm.heap`", limit.field, name),
                     "raise the memory limit of the container, or lower `-Xmx`",
                 )),

@@ -18,7 +18,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             store
                 .warning(CHECK.code, "a host path does not follow its Pod to another node")
                 .note("on another node the broker starts with an empty store; Pod Security `baseline` forbids host paths, and the folder must be given to uid 3000 on each node")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "set `broker.persistence.type: local` and list `nodes`: it pins each broker to its node",
                     "use local volumes, which pin each broker to its node",
                 )),

@@ -10,7 +10,7 @@ use super::Check;
 use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, say};
-use crate::guard::only_if;
+use crate::early_return::only_if;
 use crate::values::Exposure;
 
 pub(super) const CHECK: Check =

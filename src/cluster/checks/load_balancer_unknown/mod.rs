@@ -19,7 +19,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             advertised
                 .warning(CHECK.code, "clients outside cannot come in yet: brokers do not know the addresses of their load balancers")
                 .note("until then they tell clients names that only the DNS of this Kubernetes cluster knows")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "apply, and write the addresses that Kubernetes shows into `external.loadBalancer.addresses`; or set `external.domain`, if ExternalDNS runs",
                     "set `brokerIP1` of each broker to the address of its load balancer",
                 )),

@@ -17,7 +17,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
         diagnostics.push(
             size.error(CHECK.code, say!("a log volume of {} has no room for its log files", mebibytes(**size)))
                 .note("log files are kept up to half of it, and above it the kubelet evicts the Pod")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "set `logs.sizeLimit: 64Mi` or more",
                     "give it 64Mi or more, and bound the files in the logback configuration",
                 )),

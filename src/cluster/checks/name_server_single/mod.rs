@@ -16,7 +16,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             replicas
                 .warning(CHECK.code, "there is only one name server")
                 .note("while it restarts, new clients find no route, and running ones keep the routes that they know")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "set `namesrv.replicas: 3`",
                     "run three name servers, and list all of them in `namesrvAddr`",
                 )),

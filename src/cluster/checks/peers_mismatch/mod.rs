@@ -21,7 +21,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             peers
                 .finding(severity, CHECK.code, say!("the peers of {} do not fit its members: {}", label, problem))
                 .note("every member starts with the same list and finds itself in it by its id")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "take `peers` out: the names of the Pods are worked out",
                     "list each member once in `dLegerPeers`, by its `dLegerSelfId`",
                 )),

@@ -42,18 +42,20 @@ fn finding(road: Road, members: &Fact<u32>) -> Option<Diagnostic> {
         1 => members
             .warning(CHECK.code, "a Raft group of one member survives no failure")
             .note("while that broker is down, the group takes and gives out no messages")
-            .help(road.words("set `broker.replicas: 3`", THREE)),
+            .help(road.sentence("set `broker.replicas: 3`", THREE)),
         2 => members
             .error(CHECK.code, "a Raft group of two members stops when either of them fails")
             .note("two are a majority only together, so they fail more often than a single broker")
-            .help(road.words("set `broker.replicas: 3`, or 1 for a test; capacity grows with `broker.groups`", THREE)),
+            .help(
+                road.sentence("set `broker.replicas: 3`, or 1 for a test; capacity grows with `broker.groups`", THREE),
+            ),
         even if even % 2 == 0 => members
             .warning(
                 CHECK.code,
                 say!("a Raft group of {} members survives no more failures than one of {}", even, even - 1),
             )
             .note("the majority of an even number needs one member more")
-            .help(road.words(
+            .help(road.sentence(
                 say!("set `broker.replicas: {}`; capacity grows with `broker.groups`", even - 1),
                 say!("give the group {} members; capacity grows with further groups", even - 1),
             )),
@@ -64,7 +66,7 @@ fn finding(road: Road, members: &Fact<u32>) -> Option<Diagnostic> {
 
 /// Controllers are a Raft group too: without a majority of them no master is elected.
 fn controllers(road: Road, count: &Fact<u32>) -> Option<Diagnostic> {
-    let help = road.words(say!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
+    let help = road.sentence(say!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
     let finding = match **count {
         1 => count
             .warning(CHECK.code, "there is only one controller")

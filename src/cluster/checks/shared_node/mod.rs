@@ -15,7 +15,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let (Ok(anti_affinity), Ok(replicas)) = (&brokers.anti_affinity, &brokers.replicas) else { continue };
         // A group that is spread over several workloads is reported once, at the workload of its master.
-        let is_told = model.road == Road::Manifests && brokers.teams.as_ref().is_ok_and(Vec::is_empty);
+        let is_told = model.road == Road::Manifests && brokers.known_teams().is_ok_and(<[_]>::is_empty);
         if **anti_affinity == AntiAffinity::Required || **replicas < 2 || is_told {
             continue;
         }
@@ -27,7 +27,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                 } else {
                     "when that node dies, several copies of a message are gone at once"
                 })
-                .help(model.road.words(
+                .help(model.road.sentence(
                     in_values(**anti_affinity, model.nodes.len() >= **replicas as usize),
                     "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` does it for you",
                 )),

@@ -18,7 +18,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
         let (is_raft, has_controllers) = (brokers.is_in(Mode::Dledger), brokers.is_in(Mode::Controller));
         let lost = if is_raft { "messages and Raft votes are lost" } else { "its messages are lost" };
         let lost = Sentence::from(lost);
-        let message = model.road.words(
+        let message = model.road.sentence(
             say!("an emptyDir is deleted with its Pod: {}", lost),
             say!("the store is deleted with its Pod: {}", lost),
         );
@@ -45,7 +45,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
             store
             .finding(data_loss(model), CHECK.code, message)
             .note(why)
-            .help(model.road.words(
+            .help(model.road.sentence(
                 "set `broker.persistence.type` to `claim` or `local`; for a cluster that may lose messages, set `acceptKnownDataLoss: true`",
                 if store.field == "spec.storageMode" {
                     "set `storageMode: StorageClass`, with the claim under `volumeClaimTemplates`"

@@ -27,7 +27,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
         diagnostics.push(
             size.warning(CHECK.code, say!("a broker fills a volume of {} and then takes no more messages", size_in_words))
                 .note("RocketMQ never deletes the file that it writes, which grows to 1 GiB, so a volume that is full stays full")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     say!("set `broker.persistence.size: {}` or more", least),
                     say!("ask for {} or more; enlarge claims that exist first", least),
                 )),

@@ -43,8 +43,9 @@ fn finding(road: Road, keys: KnownKeys, version: Version, entry: &ConfigEntry) -
     match (keys.table.absence(ConfigFile::Broker, &entry.key), nearest(&entry.key, names)) {
         (Some(absence), _) => finding.help(say!("`{}` {}: take it out, or change `version`", key, absent(absence))),
         (None, Some(name)) if !is_better_ignored(&entry.key) => finding.help(say!("did you mean `{}`?", name)),
-        (None, _) => finding
-            .help(road.words("take it out; a key of a custom image goes into `broker.configUnchecked`", "take it out")),
+        (None, _) => finding.help(
+            road.sentence("take it out; a key of a custom image goes into `broker.configUnchecked`", "take it out"),
+        ),
     }
 }
 

@@ -56,7 +56,7 @@ fn finding(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnos
             version
                 .error(CHECK.code, say!("brokers of RocketMQ {} do not start under controllers", number))
                 .note("they end with a NullPointerException (apache/rocketmq issue 6926)")
-                .help(model.road.words("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
+                .help(model.road.sentence("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
         );
     }
     if number.replicas_lose_topics() {
@@ -64,7 +64,7 @@ fn finding(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnos
             version
                 .finding(data_loss(model), CHECK.code, say!("{} loses topics on RocketMQ {}", subject, number))
                 .note("replicas of 5.3.2 to 5.4.0 delete all topics and consumer groups each time they copy them, and one that becomes master just then has none")
-                .help(model.road.words(
+                .help(model.road.sentence(
                     "set `version: 5.5.0`; for a cluster that may lose topics, set `acceptKnownDataLoss: true`",
                     "take RocketMQ 5.5.0 or later",
                 )),

@@ -17,7 +17,7 @@ pub(crate) struct Request {
     /// `-o`.
     format: Format,
     /// The language of the table, of the comments for firewalld, and of `purposes`.
-    language: Language,
+    language: Option<Language>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize)]

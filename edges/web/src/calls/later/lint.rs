@@ -16,8 +16,7 @@ pub(crate) struct Request {
     /// The files, which are looked at together.
     files: Vec<Text>,
     /// The language of `unseen`.
-    #[serde(default)]
-    language: Language,
+    language: Option<Language>,
 }
 
 #[derive(Debug, Serialize)]

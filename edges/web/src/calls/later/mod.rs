@@ -54,10 +54,34 @@ use rmq::diagnostic::chinese;
 use rmq::output::report::Tongue;
 use rmq::settings::Language;
 
-/// Returns what translates into a language.
-fn tongue(language: Language) -> Tongue {
+/// Returns what translates into a language; English is the default.
+fn tongue(language: Option<Language>) -> Tongue {
     match language {
-        Language::English => Tongue { text: |_| None, sentence: |_| None },
-        Language::Chinese => Tongue { text: chinese::sentence, sentence: chinese::said_in_chinese },
+        None | Some(Language::English) => Tongue { text: |_| None, sentence: |_| None },
+        Some(Language::Chinese) => Tongue { text: chinese::sentence, sentence: chinese::said_in_chinese },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, from_value, json, to_value};
+
+    use super::*;
+
+    #[test]
+    fn purposes_and_what_is_not_checked_are_in_the_language_of_the_page() {
+        let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec: {containers: [{name: b, image: a/rocketmq-broker:1}]}";
+        for language in ["en", "zh"] {
+            let is_right = |text: &Value| text.as_str().unwrap().is_ascii() == (language == "en");
+            let request =
+                from_value(json!({"files": [{"name": "a.yaml", "text": pod}], "language": language})).unwrap();
+            let linted = to_value(lint::answer(request, &mut Sources::new()).value).unwrap();
+            let request = from_value(json!({"language": language})).unwrap();
+            let table = to_value(addresses::answer(request, &mut Sources::new()).value).unwrap();
+            assert!(
+                [&linted["unseen"][0], &table["purposes"][0], &table["output"]].into_iter().all(is_right),
+                "{linted}{table}"
+            );
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
-use rmq::output::report::{self, Tongue};
+use rmq::output::report;
 use rmq::output::results;
 use rmq::passes::Config;
 use rmq::pipeline::{self, PostRendered};
@@ -40,7 +40,7 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
         let config = Config { harden: config.harden || request.harden, ..config };
         pipeline::post_render(sources, stream, &config, &release)
     });
-    let tongue = super::tongue(request.language.unwrap_or_default());
+    let tongue = super::tongue(request.language);
     let report = report::text_in(sources, &done, tongue);
     let list = results::resource_list(sources, stream, &done);
     let output = |done: PostRendered| list.unwrap_or_else(|| done.texts(sources.text(stream)).collect());
