@@ -35,7 +35,7 @@ Examples:
   {program} render -f values.yaml -n mq         print the manifests
   {program} render -f values.yaml -n mq | kubectl apply --server-side -f -
 
-Exit codes: 0 success, possibly with warnings; 1 `lint` or `survives` found a problem; 2 failure, with nothing on stdout.",
+Exit codes: 0 success, possibly with warnings; 1 `lint`, `survives` or `plan` found a problem; 2 failure, with nothing on stdout.",
     grammar: |command| command.version(env!("CARGO_PKG_VERSION")).args(shared()),
     below: commands::ALL,
     ..Subcommand::PLAIN

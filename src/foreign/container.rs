@@ -28,6 +28,8 @@ pub struct Container {
     pub environment: Environment,
     /// The ports that it declares, with their names.
     pub ports: Vec<(Option<String>, Fact<u16>)>,
+    /// Those of them that are ports of its node too, each with its number there.
+    pub(crate) host_ports: Vec<(u16, u16)>,
     /// What is mounted in it.
     pub mounts: Vec<Mount>,
     /// What is mounted in the init containers of its Pod, where these can have made its config file.
@@ -124,6 +126,7 @@ impl Container {
             start,
             environment: Environment::default(),
             ports,
+            host_ports: node.items("ports").iter().filter_map(host_port).collect(),
             mounts,
             prepared: Vec::new(),
             home,
@@ -274,6 +277,11 @@ fn declared_ports(node: &Node, path: &FieldPath) -> Vec<(Option<String>, Fact<u1
         Some((name, fact(u16::try_from(value).ok()?, &field, number)))
     };
     declared.iter().enumerate().filter_map(port).collect()
+}
+
+fn host_port(port: &Node) -> Option<(u16, u16)> {
+    let number = |field| port.get(field)?.as_word()?.parse().ok().filter(|number| *number > 0);
+    number("containerPort").zip(number("hostPort"))
 }
 
 /// Returns the texts of a container in which options of Java can stand.

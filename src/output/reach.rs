@@ -7,7 +7,8 @@ use crate::settings::{Language, Said};
 /// Returns the answer for one position as lines for people.
 pub fn text(reach: &Reach, language: Language) -> String {
     let sentence = Said("  {}.\n", "  {}。\n");
-    let verdict = verdict(reach.verdict).text(language);
+    let verdict =
+        if reach.is_unsure { Said("may work", "不确定能否连接") } else { verdict(reach.verdict) }.text(language);
     let mut text = Said("{}: {}\n", "{}：{}\n").with(language, &[whose(reach.position).text(language), verdict]);
     text += &sentence.with(language, &[language.pick(reach.reason, reach.reason_zh)]);
     let remedy = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| language.pick(english, chinese));

@@ -6,7 +6,7 @@ use crate::cluster::RequestedRelease;
 use crate::cluster::model::Road;
 use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{Advertised, Fact, Listener, Role};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, Severity, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
 use crate::early_return::only_if;
 use crate::foreign::{Config, Found, Part, Service, ServicePort, Workload};
 use crate::source::Sources;
@@ -28,51 +28,44 @@ pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -
     let (found, findings) = lint::addresses(sources, &files);
     // What a cluster of manifests does not tell is as in one without any values.
     let plain = super::known(sources, &[], release).map(|cluster| Access::from(&cluster));
-    let access = plain.try_map(|plain| of_manifests(&found, plain));
-    let left_out = if access.value.is_some() { left_out(&found) } else { Diagnostics::new() };
-    access.after(left_out).after(findings)
+    let left_out = untold(&found).filter_map(|part| left_out(&found, part)).collect();
+    plain.try_map(|plain| of_manifests(&found, plain)).after(left_out).after(findings)
 }
 
-/// Returns the brokers whose ports the manifests do not tell, each with the reason.
-fn untold(found: &Found) -> impl Iterator<Item = (&Workload, Sentence)> {
-    let brokers = found.parts.iter().filter(|part| part.role == Role::Broker && found.listens(part, 0).is_none());
-    brokers.filter_map(|part| {
-        let why = match &part.config {
-            Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
-            _ => "the config file of the broker does not tell its ports".into(),
-        };
-        Some((found.workload(part)?, why))
-    })
+/// Returns the brokers whose ports the manifests do not tell.
+fn untold(found: &Found) -> impl Iterator<Item = &Part> {
+    found.parts.iter().filter(|part| part.role == Role::Broker && found.listens(part, 0).is_none())
 }
 
-fn left_out(found: &Found) -> Diagnostics {
-    let finding = |(workload, why): (&Workload, Sentence)| {
-        let message = say!("{} is left out: these manifests do not tell its addresses", workload.identity);
-        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(workload.location).note(why).help(ASK_THEM)
+fn left_out(found: &Found, part: &Part) -> Option<Diagnostic> {
+    let workload = found.workload(part)?;
+    let message = say!("{} is left out: these manifests do not tell its addresses", workload.identity);
+    let why = match &part.config {
+        Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
+        _ => "the config file of the broker does not tell its ports".into(),
     };
-    untold(found).map(finding).collect()
+    let help = "`mqadmin clusterList` shows the addresses that running brokers tell clients";
+    Some(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(workload.location).note(why).help(help))
 }
-
-const NO_BROKER: &str = "these manifests have no broker whose addresses are known";
-const ASK_THEM: &str = "`mqadmin clusterList` shows the addresses that running brokers tell clients";
 
 pub(super) fn of_manifests(found: &Found, plain: Access) -> Result<Access, Diagnostics> {
     let of = |role: Role| found.parts.iter().filter(move |part| part.role == role);
     let all = |role: Role| of(role).flat_map(|part| endpoints(found, part)).collect::<Vec<Endpoint>>();
     let brokers = all(Role::Broker);
     let Some(workload) = of(Role::Broker).find_map(|part| found.workload(part)) else {
-        return Err(Diagnostic::error(code::NOT_THERE, NO_BROKER).help("give the manifests of the brokers too").into());
+        let message = "these manifests have no broker whose addresses are known";
+        return Err(Diagnostic::error(code::NOT_THERE, message).help("give the manifests of the brokers too").into());
     };
-    // Whether clients outside get through depends on what such a broker tells them.
-    let is_open = |workload: &Workload| workload.is_on_host_network || found.outside_service(workload, 0).is_some();
-    if let Some((workload, why)) = untold(found).find(|(workload, _)| brokers.is_empty() && is_open(workload)) {
-        let found = Diagnostic::error(code::OUTCOME_UNKNOWN, NO_BROKER);
-        return Err(found.at(workload.location).note(why).help(ASK_THEM).into());
-    }
+    let is_open = |part: &Part| {
+        let has_service = |workload| found.outside_service(workload, 0).is_some();
+        let has_host_port = part.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
+        has_host_port
+            || found.workload(part).is_some_and(|workload| workload.is_on_host_network || has_service(workload))
+    };
     let mut access = Access { road: Road::Manifests, ..plain };
     access.release.name.clone_from(&workload.identity.name);
     access.release.namespace = workload.identity.namespace.clone().unwrap_or_else(|| "default".to_owned());
-    let is_shut = brokers.iter().any(|broker| broker.outside.is_none()) || untold(found).any(|(one, _)| !is_open(one));
+    let is_shut = brokers.iter().any(|broker| broker.outside.is_none()) || !untold(found).all(is_open);
     let (advertise, exposure) = if is_shut {
         (Advertised::Service, Exposure::Inside)
     } else if workload.is_on_host_network {
@@ -159,12 +152,15 @@ fn outside(found: &Found, part: &Part, service: &Service, ordinal: u32, main: u1
     Some(Outside { name: None, at: service.identity.name.clone(), address, port: u32::from(opened), is_node })
 }
 
-/// Returns the same for a Pod in the network of its node, which needs no Service.
+/// Returns the same for a Pod that has a port of its node, and so needs no Service.
 fn on_node(found: &Found, part: &Part, workload: &Workload, ordinal: u32, main: u16) -> Option<Outside> {
-    only_if(workload.is_on_host_network)?;
+    let host_port = part.container.as_ref()?.host_ports.iter().find(|(own, _)| *own == main).map(|(_, host)| *host);
+    let opened = if workload.is_on_host_network { main } else { host_port? };
     let is_told = part.role == Role::Broker && found.pod_setting(part, ordinal, "brokerIP1").is_some();
+    // A broker tells clients its own port, and without `brokerIP1` the address of its Pod.
+    only_if(part.role != Role::Broker || workload.is_on_host_network || (is_told && opened == main))?;
     let address = if is_told { told(found, part, ordinal)? } else { Outside::NODE.to_owned() };
-    Some(Outside { name: None, at: workload.identity.name.clone(), address, port: u32::from(main), is_node: true })
+    Some(Outside { name: None, at: workload.identity.name.clone(), address, port: u32::from(opened), is_node: true })
 }
 
 /// Returns the address that a broker tells, unless only the cluster DNS knows it.

@@ -241,6 +241,11 @@ fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
     let by_name = open
         .replace("{port: 9876,", "{port: 80, targetPort: main,")
         .replace("{containerPort: 9876}", "{name: main, containerPort: 9876}");
+    let host_port = |number: u16| {
+        let ports = format!("        ports: [{{containerPort: 30911, hostPort: {number}}}]\n        lifecycle:");
+        let inside = open.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
+        inside.replace(", nodePort: 30911", "").replacen("        lifecycle:", &ports, 1)
+    };
     let on_nodes = shut.replace("      containers:", "      hostNetwork: true\n      containers:");
     for (text, want) in [
         (by_proxy, "NODE:30080 (mq-proxy)"),
@@ -252,6 +257,8 @@ fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
             &open.replace(", nodePort: 30876", ""),
             "client:\n  NODE:PORT\n\nTCP connections that must be let through:\n  192.0.2.11",
         ),
+        (&host_port(30911), "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
+        (&host_port(30912), "cannot work"),
         (&by_name, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
     ] {
         let answer = from_outside(text);
@@ -264,13 +271,16 @@ fn nothing_is_said_to_work_for_brokers_whose_addresses_are_not_known() {
     let ask = |text: &str| rmq(["addresses", "-f", "-", "--from", "outside"]).stdin(text).run();
     let by_script = include_str!("../lint/healthy-outside.yaml")
         .replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", "[sh, /start.sh]");
-    let refusal = ask(&by_script).failure();
-    assert!(refusal.contains("RMQ063") && refusal.contains("its command starts no program"), "{refusal}");
-    // Without a Service before them, only the proxy can be meant for clients outside.
-    let answer =
-        ask(&by_script.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}"));
-    assert!(answer.stdout.contains("leads to the proxies"), "{}", answer.stdout);
-    assert!(answer.stderr.contains("mq-broker is left out"), "{}", answer.stderr);
+    let without_proxy = by_script.replace(", nodePort: 30080", "").replace(
+        "  ports: [{name: clients, port: 9876}]",
+        "  type: NodePort\n  ports: [{port: 9876, nodePort: 30876}]",
+    );
+    let answer = ask(&without_proxy);
+    assert!(answer.stdout.starts_with("Clients outside: may work\n"), "{}", answer.stdout);
+    assert!(answer.stderr.contains("RMQ063") && answer.stderr.contains("starts no program"), "{}", answer.stderr);
+    let shut = without_proxy.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
+    assert!(ask(&shut).stdout.starts_with("Clients outside: cannot work\n"));
+    assert!(ask(&by_script).stdout.contains("leads to the proxies"));
 }
 
 #[test]

@@ -49,6 +49,9 @@ pub struct Reach {
     pub position: Position,
     /// Whether it gets through.
     pub verdict: Verdict,
+    /// True when it gets through only if brokers tell it a fitting address, which the manifests do not show.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_unsure: bool,
     /// Why.
     pub reason: &'static str,
     /// Why, in Chinese.
@@ -116,6 +119,7 @@ impl Reach {
         Self {
             position,
             verdict,
+            is_unsure: reason == sentences::UNTOLD,
             reason: reason.0,
             reason_zh: reason.1,
             remedy: remedy.map(|said| said.0),
@@ -138,7 +142,8 @@ impl Access {
     /// Returns what a client needs that runs there: to reach the brokers, or where it cannot, a proxy.
     pub fn reach(&self, position: Position) -> Reach {
         let brokers = self.reach_brokers(position);
-        let proxy = (brokers.verdict == Verdict::Fails).then(|| self.reach_by_proxy(position));
+        let needs_proxy = brokers.verdict == Verdict::Fails || (brokers.is_unsure && !position.is_in_cluster());
+        let proxy = needs_proxy.then(|| self.reach_by_proxy(position));
         let grpc = self.reach_by_grpc(position).connections.pop();
         Reach { grpc, ..proxy.flatten().unwrap_or(brokers) }
     }
@@ -168,12 +173,14 @@ impl Access {
             };
         }
         let is_shut = servers(&self.endpoints).any(|server| server.outside.is_none());
-        if self.road == Road::Manifests && is_shut && !position.is_in_cluster() {
-            return if self.has_chosen_ports {
-                (Works, sentences::NODES, Some(sentences::LOOK_PORT_UP))
-            } else {
-                (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS))
-            };
+        let needs_port = self.road == Road::Manifests && is_shut && !position.is_in_cluster();
+        if needs_port && !self.has_chosen_ports {
+            return (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS));
+        }
+        let has_brokers = self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker);
+        if needs_port || !has_brokers {
+            let reason = if has_brokers { sentences::NODES } else { sentences::UNTOLD };
+            return (Works, reason, needs_port.then_some(sentences::LOOK_PORT_UP));
         }
         let has_domain = !self.external.domain.is_empty();
         let is_balanced = *self.external.exposure == Exposure::LoadBalancer;

@@ -27,6 +27,11 @@ pub(super) const OPEN_SERVERS: Said = (
     "把它们的 Service 设为 `type: NodePort` 并指定 `nodePort`，或设为 `type: LoadBalancer`",
 );
 
+pub(super) const UNTOLD: Said = (
+    "it depends on the address that brokers tell clients, and these manifests do not show it",
+    "取决于 Broker 告诉客户端的地址，而这些清单中看不到该地址",
+);
+
 pub(super) const LOOK_PORT_UP: Said = (
     "Kubernetes chooses `PORT`, the node port of the name servers: `kubectl get services` shows it, and it must be let through too",
     "NameServer 的节点端口 `PORT` 由 Kubernetes 分配：用 `kubectl get services` 查看，该端口也需要放行",

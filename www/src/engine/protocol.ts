@@ -72,6 +72,8 @@ export interface Address {
 export interface Reach {
   position: string;
   verdict: "works" | "works-with-names" | "fails";
+  /** It works only if the brokers tell a fitting address, which the manifests do not show. */
+  isUnsure?: boolean;
   reason: string;
   remedy?: string;
   nameServers: string[];

@@ -135,6 +135,7 @@ export const en = {
   reach: "Who gets through",
   reachWorks: "works",
   reachWorksWithNames: "works when the names resolve",
+  reachUnsure: "may work",
   reachDoubted: "the way is there, but errors remain",
   reachUnknown: "This file does not tell. Paste the manifests with the Services of the cluster.",
   reachFails: "fails",

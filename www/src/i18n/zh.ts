@@ -130,6 +130,7 @@ export const zh: Record<keyof typeof en, string> = {
   reach: "谁能连通",
   reachWorks: "可以连通",
   reachWorksWithNames: "名称能解析后可以连通",
+  reachUnsure: "不确定能否连接",
   reachDoubted: "网络可达，但仍有错误",
   reachUnknown: "无法从这个文件判断。请粘贴包含集群 Service 的清单。",
   reachFails: "无法连通",

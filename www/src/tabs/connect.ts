@@ -148,8 +148,9 @@ class Connect implements TabView {
 }
 
 /** Returns why it is too early to say that a client gets through, though its way is there. */
-function doubtOf({ verdict }: Reach, state: State, { findings }: Preview): MessageKey | null {
+function doubtOf({ verdict, isUnsure }: Reach, state: State, { findings }: Preview): MessageKey | null {
   if (verdict === "fails") return null;
+  if (isUnsure === true) return "reachUnsure";
   if (hasExamples(state)) return "nodesWait";
   return findings.some(({ severity }) => severity === "error") ? "reachDoubted" : null;
 }
