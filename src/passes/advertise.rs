@@ -7,7 +7,7 @@ use super::{Context, Effect, Extent, Pass, Steps};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
 use crate::documents::Object;
-use crate::foreign::{Config, ConfigText, FileId, Found, Part, Place, Workload};
+use crate::foreign::{Config, FileId, Found, Part, Place, Workload};
 use crate::rocketmq::properties;
 use crate::yaml::{FieldPath, Node, Value};
 
@@ -27,11 +27,10 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     let effect = if is_immutable { Effect::Immutable } else { Effect::RollingRestart };
     for file in (0..files.entries.len()).map(|entry| FileId { map, entry }) {
-        let Some(config @ ConfigText { key, .. }) = found.file(file) else { continue };
+        let Some(key) = found.file(file).map(|file| file.key.clone()) else { continue };
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
-        let is_set = |key: &str| config.settings().iter().any(|setting| setting.key == key);
-        let missing: Vec<&str> = KEYS.into_iter().filter(|key| !is_set(key)).collect();
+        let missing = missing(text);
         let Some(reader) = found.readers(file).find(|part| part.role == Role::Broker) else { continue };
         if missing.is_empty() {
             continue;
@@ -44,6 +43,11 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
             Err(why) => steps.leave(say!("`{}` gets no {}: {}", key, missing.join(" and "), why)),
         }
     }
+}
+
+fn missing(text: &str) -> Vec<&'static str> {
+    let entries = properties::read(text);
+    KEYS.into_iter().filter(|key| !entries.iter().any(|entry| entry.key == *key)).collect()
 }
 
 /// Returns the text with the keys behind the others.

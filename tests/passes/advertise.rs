@@ -80,6 +80,7 @@ fn pods_with_a_name_and_a_file_of_their_own_tell_it() {
 #[test]
 fn an_address_that_is_not_sure_is_not_written() {
     let told = "\n  broker.conf: |\n    brokerIP1=x\n    brokerIP2=x";
+    let told_after_brace = "\n  broker.conf: |\n    {# x #}\n    brokerIP1=x\n    brokerIP2=x";
     let outside = brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: mq}\nspec: {type: NodePort, selector: {app: b}, ports: [{port: 10911}]}\n";
     let with = |line: &str| {
@@ -90,6 +91,11 @@ fn an_address_that_is_not_sure_is_not_written() {
         "advertise",
         vec![
             Case { name: "told", stream: brokers(MQ, 1, "broker.conf", told, HEADLESS), want: Want::Fine },
+            Case {
+                name: "told in a file that begins like JSON",
+                stream: brokers(MQ, 1, "broker.conf", told_after_brace, HEADLESS),
+                want: Want::Fine,
+            },
             Case {
                 name: "a shared file",
                 stream: brokers(MQ, 2, "broker.conf", ONE, HEADLESS),
