@@ -4,6 +4,7 @@ use super::config::{self, Config, FileId};
 use super::start::Program;
 use super::{Found, Part};
 use crate::cluster::{Listener, Role};
+use crate::diagnostic::{Sentence, say};
 use crate::rocketmq::{Version, ports};
 
 /// The ports of one Pod.
@@ -37,6 +38,16 @@ impl Found {
     /// Returns what the config of one Pod says of a key.
     pub fn pod_setting(&self, part: &Part, ordinal: u32, key: &str) -> Option<String> {
         self.setting(own_file(part, ordinal)?, key)
+    }
+}
+
+impl Part {
+    /// Returns why [`Found::listens`] has no answer for this broker, as a clause.
+    pub(crate) fn why_ports_are_unknown(&self) -> Sentence {
+        match &self.config {
+            Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
+            _ => "the config file of the broker does not tell its ports".into(),
+        }
     }
 }
 

@@ -85,10 +85,7 @@ impl Outside<'_> {
         let pods = self.service.ordinal(self.workload).map_or_else(|| ordinals(self.workload), |ordinal| vec![ordinal]);
         let listens: Option<Vec<Listens>> =
             pods.into_iter().map(|ordinal| self.found.listens(self.broker, ordinal)).collect();
-        let listens = listens.ok_or_else(|| match &self.broker.config {
-            Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
-            _ => "the config file of the broker does not tell its ports".into(),
-        })?;
+        let listens = listens.ok_or_else(|| self.broker.why_ports_are_unknown())?;
         let of = |pod: &Listens| pod.iter().find(|(_, port)| *port == number).map(|(listener, _)| *listener);
         let mut all = listens.iter().map(of);
         let first = all.next().flatten();

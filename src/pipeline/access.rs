@@ -8,7 +8,7 @@ use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{Advertised, Fact, Listener, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
 use crate::early_return::only_if;
-use crate::foreign::{Config, Found, Part, Service, ServicePort, Workload};
+use crate::foreign::{Found, Part, Service, ServicePort, Workload};
 use crate::source::Sources;
 use crate::values::{Exposure, Input};
 
@@ -40,10 +40,7 @@ fn untold(found: &Found) -> impl Iterator<Item = &Part> {
 fn left_out(found: &Found, part: &Part) -> Option<Diagnostic> {
     let workload = found.workload(part)?;
     let message = say!("{} is left out: these manifests do not tell its addresses", workload.identity);
-    let why = match &part.config {
-        Config::Unknown(why) => say!("the config file of the broker is not known: {}", why),
-        _ => "the config file of the broker does not tell its ports".into(),
-    };
+    let why = part.why_ports_are_unknown();
     let help = "`mqadmin clusterList` shows the addresses that running brokers tell clients";
     Some(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(workload.location).note(why).help(help))
 }

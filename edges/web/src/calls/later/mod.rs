@@ -19,8 +19,10 @@ pub(crate) mod survey;
 mod word;
 
 use rmq::cluster::reach::Access;
-use rmq::diagnostic::Report;
+use rmq::diagnostic::{Report, chinese};
+use rmq::output::report::Tongue;
 use rmq::pipeline;
+use rmq::settings::Language;
 use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
@@ -49,10 +51,6 @@ impl request::Cluster {
         pipeline::access(sources, &inputs, &release)
     }
 }
-
-use rmq::diagnostic::chinese;
-use rmq::output::report::Tongue;
-use rmq::settings::Language;
 
 /// Returns what translates into a language; English is the default.
 fn tongue(language: Option<Language>) -> Tongue {
