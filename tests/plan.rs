@@ -161,3 +161,15 @@ fn passwords_in_manifests_of_others_are_in_no_plan() {
         assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
     }
 }
+
+#[test]
+fn a_rejected_change_never_advises_a_deletion() {
+    let claim = "---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: one}\nspec: {storageClassName: slow}\n";
+    let before = format!("{BY_HAND}{claim}");
+    let with_claim = plan(&before, &before.replace("slow", "fast")).unwrap();
+    for plan in [with_claim, plan("mode: standalone", "mode: replicated").unwrap()] {
+        let text = output::plan::text(&plan, Language::English);
+        assert!(plan.effects.iter().any(|effect| effect.severity == Severity::Refused), "{text}");
+        assert!(!text.contains("kubectl delete"), "{text}");
+    }
+}

@@ -61,7 +61,7 @@ pub(super) fn argocd(release: &Release) -> Vec<Step> {
         "Tell Argo CD of them: save this as application.yaml, with the address of the repository, and apply it",
         "告知 Argo CD：填入仓库地址，存为 application.yaml 并部署",
     );
-    let write = "rm -rf manifests\nmkdir manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
+    let write = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
     vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, own, &[], application(release))]
 }
 

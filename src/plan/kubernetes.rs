@@ -85,28 +85,16 @@ fn is_refused(identity: &Identity, change: &Change) -> bool {
 
 fn refusal(pair: &Pair<'_>, refused: &[&Change]) -> Effect {
     let identity = &pair.new.identity;
-    let namespace = identity.namespace.as_ref().or(pair.old.identity.namespace.as_ref());
-    let namespace = namespace.map(|name| format!(" -n {}", shell_word(name))).unwrap_or_default();
     let changes = refused.iter().map(|change| change.text()).collect();
-    let (kind, name) = (identity.kind.to_lowercase(), shell_word(&identity.name));
-    let delete = |option: &str| format!("kubectl delete {kind} {name}{namespace}{option}");
     let are_sizes = refused.iter().all(|change| change.path.ends_with(SIZE));
-
     let refusal = |message: &str| Effect::new(Severity::Refused, message, called(identity)).because(changes);
     match identity.kind.as_str() {
-        "StatefulSet" if are_sizes => refusal("Kubernetes refuses this: it does not resize the disks of a StatefulSet")
-            .help("let the claims grow first, and then replace the StatefulSet without its Pods")
-            .command(delete(" --cascade=orphan"))
-            .guide("grow-volume.md"),
-        "StatefulSet" => refusal("Kubernetes refuses this: a StatefulSet keeps these fields")
-            .help("apply the change again behind these commands: the Pods go on all the time, and so do their disks")
-            .command(delete(" --cascade=orphan")),
-        "PersistentVolume" => refusal("Kubernetes refuses this: a disk of a node stays with its node")
-            .help("replace the claim and the disk of this broker, and let the others fill it")
-            .guide("replace-node.md"),
-        _ => refusal("Kubernetes refuses this: the object keeps these fields as it was made")
-            .help("delete the object, and apply the change again")
-            .command(delete("")),
+        "StatefulSet" if are_sizes => {
+            refusal("Kubernetes refuses this: it does not resize the disks of a StatefulSet").guide("grow-volume.md")
+        }
+        "StatefulSet" => refusal("Kubernetes refuses this: a StatefulSet keeps these fields"),
+        "PersistentVolume" => refusal("Kubernetes refuses this: a disk of a node stays with its node"),
+        _ => refusal("Kubernetes refuses this: the object keeps these fields as it was made"),
     }
 }
 

@@ -79,10 +79,7 @@ fn leaving(sides: &Comparison<'_>, object: &Object) -> Option<Effect> {
         let message = "Messages are lost: they are deleted with these brokers";
         return Some(Effect::new(Severity::Loss, message, object).guide("groups.md"));
     }
-
-    let help = "close these brokers and let clients read them to their end first. `kubectl apply` leaves them running; Helm, and Argo CD with \
-                prune, delete them. Their disks stay, and with them the way back";
-    Some(Effect::new(Severity::Unread, UNREAD, object).help(help).guide("groups.md"))
+    Some(Effect::new(Severity::Unread, UNREAD, object).guide("groups.md"))
 }
 
 /// Brokers that start with another store, or read the old one in another way.
