@@ -164,7 +164,8 @@ fn passwords_in_manifests_of_others_are_in_no_plan() {
 
 #[test]
 fn a_rejected_change_never_advises_a_deletion() {
-    let claim = "---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: one}\nspec: {storageClassName: slow}\n";
+    let claim =
+        "---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: one}\nspec: {storageClassName: slow}\n";
     let before = format!("{BY_HAND}{claim}");
     let with_claim = plan(&before, &before.replace("slow", "fast")).unwrap();
     for plan in [with_claim, plan("mode: standalone", "mode: replicated").unwrap()] {

@@ -1,6 +1,6 @@
 //! A program of a user, written for the first release: it compiles and works with every later one.
 //!
-//! Calls may be added here; those that stand here stay as they are.
+//! Calls may be added here; those that stand here stay as they are. `released/` pins the type of every public item.
 
 #![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
@@ -256,3 +256,6 @@ released! {
     yaml::edit { CannotEdit Change Edit apply between edited plan plan_all }
     yaml::write { block document flow literal push_block push_block_entry quoted scalar with_line_ends_of }
 }
+
+#[path = "released/mod.rs"]
+mod api;
