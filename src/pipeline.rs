@@ -24,7 +24,7 @@ use crate::settings::Language;
 use crate::source::Sources;
 use crate::values::{self, Input};
 
-pub use access::access;
+pub use access::{access, connectivity};
 pub use charts::in_charts;
 pub use corefile::{MergedCorefile, coredns, merge_corefile};
 pub use expand::SENTINEL;

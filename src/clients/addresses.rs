@@ -103,7 +103,7 @@ fn of(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     }];
     // In the network of their nodes brokers have no other way to each other.
     let is_on_nodes = access.external.is_on_host_network();
-    all.extend(endpoint.inner.iter().map(|(listener, port)| {
+    all.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
         let (wanted, is_outside) = match listener {
             Listener::Vip => (TOPICS, access.external.brokers_meet_outside()),
             Listener::Controller => (CONTROLLER, false),

@@ -2,4 +2,6 @@
 
 pub mod addresses;
 pub mod code;
+pub mod connectivity;
+pub(crate) mod discovery;
 pub mod hosts;

@@ -1,26 +1,79 @@
 //! What a client needs where it runs, as text and as JSON.
 
 use super::json;
+use crate::clients::connectivity::{AllowedSource, Answer};
 use crate::cluster::reach::{Connection, Name, Position, Reach, Resolver, Verdict};
 use crate::settings::{Language, Said};
 
 /// Returns the answer for one position as lines for people.
 pub fn text(reach: &Reach, language: Language) -> String {
-    let sentence = Said("  {}.\n", "  {}。\n");
-    let verdict =
-        if reach.is_unsure { Said("may work", "不确定能否连接") } else { verdict(reach.verdict) }.text(language);
+    verdict_lines(reach, None, language) + &requirements(reach, language)
+}
+
+/// Returns a checked answer as text: [`text`], with the allowed clients and the objects that the reason refers to.
+pub fn answer_text(answer: &Answer, language: Language) -> String {
+    let separator = Said(", ", "、").text(language);
+    let sources: Vec<String> = answer.only_from.iter().map(|one| source(one, language)).collect();
+    let only =
+        Said("works only from {}", "仅以下来源可以连接：{}").with(language, &[&printable(&sources.join(separator))]);
+    let mut text = verdict_lines(&answer.reach, Some(only.as_str()).filter(|_| !sources.is_empty()), language);
+    text.extend(answer.context.map(|context| SENTENCE.with(language, &[context.text(language)])));
+    if !answer.objects.is_empty() {
+        let line = if answer.is_partial {
+            Said("  Only some Pods are affected. See {}.\n", "  只影响部分 Pod。相关对象：{}。\n")
+        } else {
+            Said("  See {}.\n", "  相关对象：{}。\n")
+        };
+        text += &line.with(language, &[&printable(&answer.objects.join(separator))]);
+    }
+    text + &requirements(&answer.reach, language)
+}
+
+/// Escapes control characters in text from manifests.
+fn printable(text: &str) -> String {
+    text.chars().map(|one| if one.is_control() { one.escape_default().to_string() } else { one.into() }).collect()
+}
+
+fn source(source: &AllowedSource, language: Language) -> String {
+    match source {
+        AllowedSource::Cidr { cidr, except } if except.is_empty() => cidr.clone(),
+        AllowedSource::Cidr { cidr, except } => {
+            Said("{} (except {})", "{}（{} 除外）").with(language, &[cidr, &except.join(", ")])
+        }
+        AllowedSource::Pods { namespaces: Some(namespaces), pods: Some(pods) } => {
+            Said("namespaces with `{}` (Pods with `{}`)", "匹配 `{}` 的命名空间中匹配 `{}` 的 Pod")
+                .with(language, &[namespaces, pods])
+        }
+        AllowedSource::Pods { namespaces: Some(namespaces), pods: None } => {
+            Said("namespaces with `{}`", "匹配 `{}` 的命名空间").with(language, &[namespaces])
+        }
+        AllowedSource::Pods { namespaces: None, pods } => {
+            Said("Pods with `{}`", "匹配 `{}` 的 Pod").with(language, &[pods.as_deref().unwrap_or_default()])
+        }
+    }
+}
+
+/// Returns the verdict, or `restriction` in its place, with the reason and the remedy.
+fn verdict_lines(reach: &Reach, restriction: Option<&str>, language: Language) -> String {
+    let verdict = if reach.is_unsure { Said("may work", "不确定能否连接") } else { verdict(reach.verdict) };
+    let verdict = restriction.unwrap_or(verdict.text(language));
     let mut text = Said("{}: {}\n", "{}：{}\n").with(language, &[whose(reach.position).text(language), verdict]);
-    text += &sentence.with(language, &[language.pick(reach.reason, reach.reason_zh)]);
+    text += &SENTENCE.with(language, &[language.pick(reach.reason, reach.reason_zh)]);
     let remedy = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| language.pick(english, chinese));
-    text.extend(remedy.map(|remedy| sentence.with(language, &[remedy])));
+    text.extend(remedy.map(|remedy| SENTENCE.with(language, &[remedy])));
+    text
+}
+
+fn requirements(reach: &Reach, language: Language) -> String {
     let servers = Some(reach.name_servers.join(";")).filter(|servers| !servers.is_empty());
     let (names, connections) = (reach.names.iter(), reach.connections.iter().map(connection));
-    text += &section(SERVERS.text(language), servers.into_iter());
+    let mut text = section(SERVERS.text(language), servers.into_iter());
     text += &section(NAMES.text(language), names.map(|one| name(one, language)));
     text += &section(CONNECTIONS.text(language), connections);
     text + &section(GRPC.text(language), reach.grpc.iter().map(connection))
 }
 
+const SENTENCE: Said = Said("  {}.\n", "  {}。\n");
 const SERVERS: Said = Said("Name servers to give to the client:", "提供给客户端的 NameServer 地址：");
 const NAMES: Said = Said("Names that must resolve there:", "客户端须能解析的名称：");
 const CONNECTIONS: Said = Said("TCP connections that must be let through:", "需要放行的 TCP 连接：");
@@ -70,4 +123,9 @@ fn connection(connection: &Connection) -> String {
 /// Returns the answer for one position as JSON, with the fields of [`Reach`].
 pub fn json(reach: &Reach) -> String {
     json::document(reach)
+}
+
+/// Returns a checked answer as JSON: the fields of [`Reach`], and `onlyFrom`, `objects` and `isPartial` where they apply.
+pub fn answer_json(answer: &Answer) -> String {
+    json::document(answer)
 }

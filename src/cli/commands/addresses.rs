@@ -45,14 +45,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     if form == "svg" {
         return map(matches, session);
     }
-    let cluster = inputs::access(matches, session)?;
+    let cluster = inputs::connectivity(matches, session)?;
     let cluster = session.take(cluster)?;
     if let Some(position) = text(matches, "from").and_then(Position::parse) {
-        let reach = cluster.reach(position);
-        let text = || output::reach::text(&reach, io::language());
-        return io::write_stdout(&if form == "json" { output::reach::json(&reach) } else { text() });
+        let answer = cluster.answer(position);
+        let text = || output::reach::answer_text(&answer, io::language());
+        return io::write_stdout(&if form == "json" { output::reach::answer_json(&answer) } else { text() });
     }
-    let all = addresses(&cluster);
+    let all = addresses(&cluster.access);
     io::write_stdout(&match form {
         "csv" => output::addresses::csv(&all),
         "json" => output::addresses::json(&all),

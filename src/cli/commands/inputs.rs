@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::clients::connectivity::Connectivity;
 use crate::cluster::RequestedRelease;
 use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
@@ -42,6 +43,12 @@ pub(super) fn grammar(command: Command) -> Command {
 pub(super) fn access(matches: &ArgMatches, session: &mut Session) -> Result<Report<Access>, Diagnostics> {
     load(matches, session)?;
     Ok(pipeline::access(&session.sources, &session.inputs, &release(matches, session)))
+}
+
+/// Reads the inputs, and returns whether clients can connect.
+pub(super) fn connectivity(matches: &ArgMatches, session: &mut Session) -> Result<Report<Connectivity>, Diagnostics> {
+    load(matches, session)?;
+    Ok(pipeline::connectivity(&session.sources, &session.inputs, &release(matches, session)))
 }
 
 /// Returns the name and namespace of the call.

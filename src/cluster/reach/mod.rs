@@ -25,7 +25,7 @@ pub struct Endpoint {
     pub fqdn: String,
     /// The port that its process listens on.
     pub port: u32,
-    /// The ports that only the other members of its group dial.
+    /// The ports that only the other members of its group dial. For a proxy with a non-default port: its protocol.
     pub inner: Vec<(Listener, u32)>,
     /// How clients outside come in, if they can.
     pub outside: Option<Outside>,
@@ -34,7 +34,8 @@ pub struct Endpoint {
 impl Endpoint {
     /// Returns true for the port of a proxy at which clients speak gRPC.
     pub fn is_grpc(&self) -> bool {
-        self.role == Role::Proxy && self.port == u32::from(ports::PROXY_GRPC)
+        let by_number = self.port == u32::from(ports::PROXY_GRPC);
+        self.role == Role::Proxy && self.inner.first().map_or(by_number, |(listener, _)| *listener == Listener::Grpc)
     }
 }
 
@@ -61,6 +62,11 @@ impl Outside {
 
     fn at(Entrance { at, address, is_node }: Entrance, port: u32) -> Self {
         Self { name: None, at, address, port, is_node }
+    }
+
+    /// Returns true if the address is [`Self::NODE`] or [`Self::LOAD_BALANCER`].
+    pub(crate) fn is_placeholder(&self) -> bool {
+        [Self::NODE, Self::LOAD_BALANCER].contains(&self.address.as_str())
     }
 
     /// Returns what clients dial: the name, else the address.

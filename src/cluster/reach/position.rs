@@ -4,7 +4,7 @@
 //! that text means where the client runs, and by nothing that the client could set.
 
 use std::collections::BTreeSet;
-use std::net::Ipv4Addr;
+use std::net::IpAddr;
 
 use serde::Serialize;
 
@@ -49,7 +49,7 @@ pub struct Reach {
     pub position: Position,
     /// Whether it gets through.
     pub verdict: Verdict,
-    /// True when it gets through only if brokers tell it a fitting address, which the manifests do not show.
+    /// True if the verdict depends on something that the input does not show, or holds only for some clients.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_unsure: bool,
     /// Why.
@@ -119,7 +119,7 @@ impl Reach {
         Self {
             position,
             verdict,
-            is_unsure: reason == sentences::UNTOLD,
+            is_unsure: false,
             reason: reason.0,
             reason_zh: reason.1,
             remedy: remedy.map(|said| said.0),
@@ -140,6 +140,8 @@ impl Position {
 
 impl Access {
     /// Returns what a client needs that runs there: to reach the brokers, or where it cannot, a proxy.
+    ///
+    /// This considers addresses only. `Connectivity::answer` also checks Services and NetworkPolicies.
     pub fn reach(&self, position: Position) -> Reach {
         let brokers = self.reach_brokers(position);
         let needs_proxy = brokers.verdict == Verdict::Fails || (brokers.is_unsure && !position.is_in_cluster());
@@ -154,12 +156,20 @@ impl Access {
         let (verdict, reason, remedy) = self.judge(position);
         let through: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
         let known = through.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
+        // Clients need only one name server, so those that are not exposed are left out.
+        let has_exposed = servers(through).any(|server| server.outside.is_some());
+        let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
         Reach {
-            name_servers: distinct(servers(through).map(|server| dialled(server, position))),
+            is_unsure: verdict != Verdict::Fails && !self.has_brokers(),
+            name_servers: distinct(servers(through).filter(is_listed).map(|server| dialled(server, position))),
             names: distinct(through.iter().filter_map(|endpoint| self.name(endpoint, position))),
             connections: distinct(known.map(|endpoint| self.connection(endpoint, position))),
             ..Reach::new(position, verdict, reason, remedy)
         }
+    }
+
+    fn has_brokers(&self) -> bool {
+        self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
     }
 
     fn judge(&self, position: Position) -> (Verdict, Said, Option<Said>) {
@@ -172,25 +182,25 @@ impl Access {
                 (Fails, sentences::ONLY_PODS, Some(sentences::LINT_SAYS))
             };
         }
-        let is_shut = servers(&self.endpoints).any(|server| server.outside.is_none());
-        let needs_port = self.road == Road::Manifests && is_shut && !position.is_in_cluster();
-        if needs_port && !self.has_chosen_ports {
-            return (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS));
-        }
-        let has_brokers = self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker);
-        if needs_port || !has_brokers {
-            let reason = if has_brokers { sentences::NODES } else { sentences::UNTOLD };
-            return (Works, reason, needs_port.then_some(sentences::LOOK_PORT_UP));
-        }
-        let has_domain = !self.external.domain.is_empty();
         let is_balanced = *self.external.exposure == Exposure::LoadBalancer;
-        if is_balanced && self.endpoints.iter().any(|one| one.outside.is_none()) {
+        if is_balanced && self.endpoints.iter().any(|one| one.role == Role::Broker && one.outside.is_none()) {
             return if position.is_in_cluster() {
                 (Works, sentences::FULL_NAMES, None)
             } else {
                 (Fails, sentences::BALANCERS_UNKNOWN, Some(sentences::GIVE_BALANCERS))
             };
         }
+        let is_shut = servers(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
+        let needs_port = is_shut && *self.external.advertise != Advertised::Service && !position.is_in_cluster();
+        if needs_port && !self.has_chosen_ports {
+            return (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS));
+        }
+        let has_brokers = self.has_brokers();
+        if needs_port || !has_brokers {
+            let reason = if has_brokers { sentences::NODES } else { sentences::UNTOLD };
+            return (Works, reason, needs_port.then_some(sentences::LOOK_PORT_UP));
+        }
+        let has_domain = !self.external.domain.is_empty();
         match (*self.external.advertise, position) {
             (Advertised::Service, SameNamespace | OtherNamespace) => (Works, sentences::FULL_NAMES, None),
             (Advertised::Service, OtherCluster | Outside) => {
@@ -225,11 +235,11 @@ impl Access {
         let dialled = outside.name.as_ref().filter(|_| !is_name_server);
         let Some(name) = dialled else { return named(outside) };
         if position == Position::SameNamespace && self.external.domain.is_empty() {
-            let service = naming::service_fqdn(&endpoint.pod, &self.release.namespace, &self.cluster_domain);
+            let service = naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
             return Some(of_service(name, &service));
         }
         let by = if position == Position::Outside { Resolver::HostsFile } else { Resolver::ToldClusterDns };
-        let service = || naming::service_fqdn(&endpoint.pod, &self.release.namespace, &self.cluster_domain);
+        let service = || naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
         let leads_to = if self.is_rewritten(position) { service() } else { outside.address.clone() };
         Some(Name { name: name.clone(), leads_to, by })
     }
@@ -272,9 +282,8 @@ pub(super) fn of_service(name: &str, leads_to: &str) -> Name {
 }
 
 /// A node or a load balancer that the values give by name is dialled by it.
-pub(super) fn named(Outside { at, address, .. }: &Outside) -> Option<Name> {
-    let is_name =
-        address.parse::<Ipv4Addr>().is_err() && ![Outside::NODE, Outside::LOAD_BALANCER].contains(&address.as_str());
+pub(super) fn named(outside @ Outside { at, address, .. }: &Outside) -> Option<Name> {
+    let is_name = address.parse::<IpAddr>().is_err() && !outside.is_placeholder();
     is_name.then(|| Name { name: address.clone(), leads_to: at.clone(), by: Resolver::NetworkDns })
 }
 

@@ -14,7 +14,7 @@ impl Access {
     }
 
     /// Returns the same for a client that speaks remoting, if it gets through a proxy.
-    pub(super) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
+    pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
         let reach = through(self.proxy(false)?, position)?;
         let (reason, reason_zh) = sentences::ONLY_PROXIES;
         Some(Reach { reason, reason_zh, ..reach })

@@ -1,0 +1,83 @@
+//! Combines what values declare with what their rendered manifests contain.
+//!
+//! The manifests decide: patches and config overrides show only there. The values add what manifests cannot hold, such as
+//! the names and addresses of nodes.
+
+use std::collections::BTreeMap;
+
+use crate::cluster::Role;
+use crate::cluster::reach::{Access, Endpoint, Outside};
+
+/// Merges the access that values declare with that of their manifests before and after the patches.
+pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Access {
+    let mut external = declared.external;
+    let (before, after) = (&unpatched.external, &patched.external);
+    if (*before.exposure, *before.advertise, &*before.domain) != (*after.exposure, *after.advertise, &*after.domain) {
+        external.exposure.value = *after.exposure;
+        external.advertise.value = *after.advertise;
+        external.domain.value.clone_from(&after.domain);
+    }
+    let mut endpoints = merge_endpoints(declared.endpoints, &unpatched.endpoints, &patched.endpoints);
+    let mut services = merge_endpoints(declared.services, &unpatched.services, &patched.services);
+    // A load balancer works even if the values do not list its address, unless a server must advertise that address.
+    if endpoints.iter().all(|one| one.role != Role::Broker || one.outside.is_some()) {
+        add_load_balancers(endpoints.iter_mut(), &patched.endpoints);
+    }
+    add_load_balancers(services.iter_mut().filter(|one| one.is_grpc()), &patched.services);
+    Access {
+        road: declared.road,
+        release: declared.release,
+        cluster_name: patched.cluster_name,
+        cluster_domain: declared.cluster_domain,
+        dns_strategy: declared.dns_strategy,
+        nodes: declared.nodes,
+        external,
+        endpoints,
+        services,
+        has_chosen_ports: patched.has_chosen_ports,
+        has_toolbox: declared.has_toolbox,
+        has_accounts: patched.has_accounts,
+        tls: patched.tls,
+        topic: declared.topic,
+    }
+}
+
+fn key(endpoint: &Endpoint) -> String {
+    format!("{} {} {}", endpoint.role.label(), endpoint.pod, endpoint.is_grpc())
+}
+
+fn by_key(endpoints: &[Endpoint]) -> BTreeMap<String, &Endpoint> {
+    let mut map = BTreeMap::new();
+    map.extend(endpoints.iter().map(|endpoint| (key(endpoint), endpoint)));
+    map
+}
+
+/// Keeps the declared endpoints that no patch changes.
+fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[Endpoint]) -> Vec<Endpoint> {
+    if unpatched == patched {
+        return declared;
+    }
+    let (own, before) = (by_key(&declared), by_key(unpatched));
+    let merged = patched.iter().map(|after| {
+        let key = key(after);
+        let Some((own, before)) = own.get(&key).zip(before.get(&key)) else { return after.clone() };
+        let outside = match (&own.outside, &before.outside, &after.outside) {
+            (own, before, after) if before == after => own.clone(),
+            (Some(own), Some(before), Some(after)) if before.address == after.address => {
+                Some(Outside { at: own.at.clone(), address: own.address.clone(), ..after.clone() })
+            }
+            _ => after.outside.clone(),
+        };
+        Endpoint { outside, ..after.clone() }
+    });
+    // Discovery does not recognise a console or exporter with a custom image.
+    let unrecognised = declared.iter().filter(|endpoint| !before.contains_key(&key(endpoint)));
+    merged.chain(unrecognised.cloned()).collect()
+}
+
+fn add_load_balancers<'e>(endpoints: impl Iterator<Item = &'e mut Endpoint>, discovered: &[Endpoint]) {
+    let discovered = by_key(discovered);
+    for endpoint in endpoints.filter(|endpoint| endpoint.outside.is_none()) {
+        endpoint.outside = discovered.get(&key(endpoint)).and_then(|found| found.outside.clone());
+    }
+}
