@@ -13,6 +13,7 @@ mod lint;
 mod patched;
 mod plan;
 mod post_render;
+mod rendered;
 mod survey;
 mod survival;
 
@@ -34,7 +35,7 @@ pub use post_render::{
     Changed, Expansion, PostRendered, cluster_documents, pass_by, post_render, post_render_config, post_render_in_full,
 };
 pub use survey::{Survey, survey};
-pub use survival::survival;
+pub use survival::{assessments, setup, survival};
 
 /// The manifests of a cluster.
 #[derive(Clone, Debug)]

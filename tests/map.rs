@@ -8,7 +8,7 @@ use std::path::Path;
 
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::model::Model;
-use rmq::cluster::survival::{Loss, survive};
+use rmq::cluster::survival::{Loss, Setup, survive};
 use rmq::map::{Look, Picture, Width, svg};
 use rmq::pipeline;
 use rmq::settings::Language;
@@ -166,6 +166,22 @@ fn a_node_is_off_with_all_that_runs_there() {
     assert!(pods.iter().all(|pod| map.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{map}");
     assert_eq!(map.matches("class=\"gone\"").count(), 4);
     assert!(["goes on after 6 s, at most 20", "was master", "new master"].iter().all(|text| map.contains(text)));
+}
+
+#[test]
+fn the_map_quotes_only_a_measured_pause() {
+    for (values, pause) in [
+        ("", "goes on after 6 s, at most 20"),
+        ("broker: {coordinator: {enabled: false}}", "resumes after a pause"),
+        ("{mode: dledger, version: 4.9.7}", "resumes after a pause"),
+    ] {
+        let mut sources = Sources::default();
+        let input = Input::File(sources.add("values.yaml", values));
+        let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
+        let gone = ["node 2".to_owned()];
+        let assessment = Setup::from(&cluster).with_nodes(&gone).assess(&Loss::Named(gone.to_vec())).unwrap();
+        assert!(every_look(&picture(values).after(&gone, Some(&assessment)))[0].contains(pause), "{values}");
+    }
 }
 
 fn model(text: &str) -> Model {

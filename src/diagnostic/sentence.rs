@@ -29,6 +29,9 @@ pub enum Gap {
     Sentence(Sentence),
 }
 
+/// The template of [`Sentence::suggestion`]. It identifies a suggestion, whatever its wording.
+const SUGGESTION: &str = "did you mean `{}`?";
+
 impl Sentence {
     /// Fills the gaps of a sentence; a secret between backticks is masked.
     pub fn new(template: &'static str, gaps: Vec<Gap>) -> Self {
@@ -52,6 +55,15 @@ impl Sentence {
         } else {
             hidden.into()
         }
+    }
+
+    /// Returns the sentence that proposes the correct spelling of a name.
+    pub(crate) fn suggestion(name: &str) -> Self {
+        Self::new(SUGGESTION, vec![Gap::Text(name.to_owned())])
+    }
+
+    pub(crate) fn is_suggestion(&self) -> bool {
+        self.template == Some(SUGGESTION)
     }
 
     /// Returns the sentence with `{}` for each gap.

@@ -23,6 +23,7 @@ mod labels;
 mod large_group;
 mod layout;
 mod listen;
+mod live;
 mod memory;
 mod model;
 mod network;
@@ -35,6 +36,7 @@ mod start;
 mod store;
 #[cfg(test)]
 mod tests;
+mod traits;
 mod variables;
 pub mod volume;
 mod workload;
@@ -105,6 +107,9 @@ pub struct Found {
     /// The node ports of the stream, each with its Service.
     pub node_ports: BTreeMap<u16, Identity>,
     node_volumes: Vec<pinned::NodeVolume>,
+    /// By the place of each workload.
+    traits: BTreeMap<Place, traits::Traits>,
+    live: live::Live,
     index: OnceCell<index::Index>,
 }
 

@@ -1,11 +1,13 @@
 //! On which node a Pod runs, where manifests name it.
 
+use std::collections::BTreeSet;
+
 use super::volume::VolumeSource;
 use super::{Found, Workload};
 use crate::yaml::{FieldPath, Node};
 
 /// The label by which a node is known.
-const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// A volume of one node that is reserved for a claim.
 #[derive(Clone, Debug)]
@@ -20,7 +22,7 @@ impl NodeVolume {
     pub(super) fn of(object: &Node) -> Option<Self> {
         let spec = object.get("spec")?;
         let claim = |field| spec.get("claimRef")?.get(field)?.as_str().map(str::to_owned);
-        let node = chosen(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?;
+        let node = only(named(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
         Some(Self { namespace: claim("namespace"), claim: claim("name")?, node })
     }
 }
@@ -28,21 +30,31 @@ impl NodeVolume {
 /// Returns the only node on which the Pods of a workload may run, given their specification.
 pub(super) fn node(spec: &Node) -> Option<String> {
     let own = spec.get("nodeName").or_else(|| spec.get("nodeSelector")?.get(HOSTNAME));
-    let rule = FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
-    own.and_then(Node::as_str).map(str::to_owned).or_else(|| chosen(spec.at(&rule)?))
+    own.and_then(Node::as_str).map(str::to_owned).or_else(|| only(allowed(spec)?))
 }
 
-/// Returns the node of a rule that lets only one in.
-fn chosen(rule: &Node) -> Option<String> {
-    let [term] = rule.get("nodeSelectorTerms")?.as_sequence()? else { return None };
-    let mut rules = term.get("matchExpressions")?.as_sequence()?.iter();
-    rules.find_map(|rule| {
-        let is_of_name = rule.get("key")?.as_str() == Some(HOSTNAME) && rule.get("operator")?.as_str() == Some("In");
-        match rule.get("values")?.as_sequence()? {
-            [only] if is_of_name => only.as_str().map(str::to_owned),
-            _ => None,
-        }
-    })
+/// Returns the nodes to which required node affinity restricts Pods by name.
+pub(super) fn allowed(spec: &Node) -> Option<Vec<String>> {
+    named(spec.at(&FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]))?)
+}
+
+fn only(mut nodes: Vec<String>) -> Option<String> {
+    nodes.pop().filter(|_| nodes.is_empty())
+}
+
+/// Returns the nodes that a node selector admits, if each of its terms lists them by name.
+fn named(selector: &Node) -> Option<Vec<String>> {
+    let lists_names = |rule: &&Node| {
+        let text = |field| rule.get(field).and_then(Node::as_str);
+        matches!(text("key"), Some(HOSTNAME | "metadata.name")) && text("operator") == Some("In")
+    };
+    let mut nodes = BTreeSet::new();
+    for term in selector.items("nodeSelectorTerms") {
+        let rules = term.items("matchExpressions").iter().chain(term.items("matchFields"));
+        let names = rules.filter(lists_names).map(|rule| rule.items("values")).min_by_key(|names| names.len())?;
+        nodes.extend(names.iter().filter_map(Node::as_str));
+    }
+    Some(nodes.into_iter().map(str::to_owned).collect())
 }
 
 impl Found {

@@ -75,7 +75,7 @@ pub const MOST_PODS: u32 = 1000;
 const PODS: [&[&str]; 3] = [&["spec", "template"], &[], &["spec", "consoleDeployment", "spec", "template"]];
 
 /// Returns what has made an object and keeps it as it is.
-fn owner(object: &Node) -> Option<(String, String)> {
+pub(super) fn owner(object: &Node) -> Option<(String, String)> {
     let owners = object.get("metadata")?.items("ownerReferences");
     let owner = owners.iter().find(|owner| owner.get("controller").is_some_and(|flag| flag.value == true.into()))?;
     Some((owner.get("kind")?.as_str()?.to_owned(), owner.get("name")?.as_str()?.to_owned()))

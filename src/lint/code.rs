@@ -64,3 +64,6 @@ codes! {
     ACL_FILE_UNREADABLE = 706 "acl-file-unreadable";
     DEFAULT_LOGIN = 707 "default-login";
 }
+
+/// The findings that report a way to lose acknowledged messages.
+pub(crate) const MESSAGE_LOSS: [Code; 3] = [SYNC_WAITS_FOR_NOBODY, UNCLEAN_MASTER, STORE_SHARED];

@@ -20,6 +20,7 @@ use crate::yaml::Node;
 
 pub use causes::causes;
 pub use code::CODES;
+pub(crate) use code::MESSAGE_LOSS;
 pub use ignore::known;
 pub use kind::{Left, belongs, config_alone, is_accounts_file, is_patch, text_of};
 pub use rules::accounts::accounts_file;

@@ -4,7 +4,7 @@ use super::picture::{Client, Office, Picture, Pod};
 use super::said;
 use crate::cluster::model::{Fault, Model};
 use crate::cluster::reach::Verdict;
-use crate::cluster::survival::{CutOff, Outcome, Reason, Sending};
+use crate::cluster::survival::{Assessment, CutOff, Outcome, Reason, Sending};
 use crate::diagnostic::{Code, Severity};
 use crate::settings::Language;
 
@@ -21,8 +21,8 @@ pub(super) enum Outage {
     Broken(Code),
     /// Its way is there, but the cluster has errors.
     Doubted,
-    /// It goes on after a pause: the longest in seconds, and how long it mostly is.
-    Pause(u32, Option<u32>),
+    /// It goes on after a pause: the longest and the median in seconds, if they were measured.
+    Pause(Option<(u32, u32)>),
 }
 
 impl Outage {
@@ -34,8 +34,8 @@ impl Outage {
             Self::Example => said::GIVE_NODES.text(language).to_owned(),
             Self::Broken(code) => said::BROKEN.with(language, &[&code.to_string()]),
             Self::Doubted => said::DOUBTED.text(language).to_owned(),
-            Self::Pause(most, None) => said::BACK.with(language, &[&most.to_string()]),
-            Self::Pause(most, Some(usual)) => {
+            Self::Pause(None) => said::BACK.text(language).to_owned(),
+            Self::Pause(Some((most, usual))) => {
                 said::BACK_MOSTLY.with(language, &[&usual.to_string(), &most.to_string()])
             }
         }
@@ -68,11 +68,21 @@ impl Picture {
 
     /// Takes nodes and Pods away, and shows what comes of it, as far as that is known.
     #[must_use]
-    pub fn without(mut self, gone: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
+    pub fn without(self, gone: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
+        self.failed(gone, outcome, outcome.and_then(|outcome| outcome.usual_pause(model)))
+    }
+
+    /// As [`Self::without`], for an assessment: it also knows whether the coordinator runs.
+    #[must_use]
+    pub fn after(self, gone: &[String], assessment: Option<&Assessment>) -> Self {
+        self.failed(gone, assessment.map(Assessment::outcome), assessment.and_then(Assessment::usual_pause))
+    }
+
+    fn failed(mut self, gone: &[String], outcome: Option<&Outcome>, usual_pause: Option<u32>) -> Self {
         gone.clone_into(&mut self.gone);
         let Some(outcome) = outcome else { return self };
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
-            client.outage = match (client.outage, outage(client, model, outcome)) {
+            client.outage = match (client.outage, outage(client, outcome, usual_pause)) {
                 // A loss makes nothing better.
                 (Some(before @ Outage::Broken(_)), _) | (Some(before), None | Some(Outage::Pause(..))) => Some(before),
                 (_, after) => after,
@@ -103,7 +113,7 @@ impl Picture {
     }
 }
 
-fn outage(client: &Client, model: &Model, outcome: &Outcome) -> Option<Outage> {
+fn outage(client: &Client, outcome: &Outcome, usual_pause: Option<u32>) -> Option<Outage> {
     let is_by_proxy = client.steps.contains(&said::BEHIND_PROXIES);
     let is_cut_off = outcome.cut_off.iter().any(|why| match why {
         CutOff::AtBrokers | CutOff::AtProxies => !client.position.is_in_cluster(),
@@ -114,6 +124,6 @@ fn outage(client: &Client, model: &Model, outcome: &Outcome) -> Option<Outage> {
         (Sending::Stops, _) => Some(Outage::Stops),
         _ if is_cut_off => Some(Outage::CutOff),
         (Sending::GoesOn, 0) => None,
-        (Sending::GoesOn, most) => Some(Outage::Pause(most, outcome.usual_pause(model))),
+        (Sending::GoesOn, most) => Some(Outage::Pause(usual_pause.map(|usual| (most, usual)))),
     }
 }

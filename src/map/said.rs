@@ -70,7 +70,7 @@ pub(super) const GIVE_NODES: Said = Said("works once you give your own nodes", "
 pub(super) const BROKEN: Said = Said("does not work: {}", "无法连通：{}");
 pub(super) const SERVERS_SHUT: Said = Said("the name servers are not open outside", "NameServer 未对外开放");
 pub(super) const DOUBTED: Said = Said("the way is there, but errors remain", "网络可达，但仍有错误");
-pub(super) const BACK: Said = Said("goes on after {} s at most", "最多中断 {} 秒后恢复");
+pub(super) const BACK: Said = Said("resumes after a pause", "中断一段时间后恢复");
 pub(super) const BACK_MOSTLY: Said = Said("goes on after {} s, at most {}", "约 {} 秒后恢复，最多 {} 秒");
 
 pub(super) const SERVERS_BY_NAME: Said = Said("asks name servers by name", "通过域名查询 NameServer");

@@ -1,87 +1,231 @@
-//! What comes of a loss, as sentences and as JSON.
+//! The outcome of a failure, as sentences and as JSON.
+
+mod assumptions;
 
 use serde::Serialize;
 
 use super::json;
-use crate::cluster::survival::{CutOff, Fate, Loss, Messages, Outcome, Reason, Sending};
+use crate::cluster::survival::{Assessment, Assumption, Cause, CutOff, Fate, Loss, Messages, Outcome, Reason, Sending};
 use crate::settings::{Language, Said};
 
-const ONE_NODE: Said = Said("Without one node, whichever it is", "任意一个节点故障时");
-const TWO_NODES: Said = Said("Without two nodes, whichever they are", "任意两个节点同时故障时");
-const NAMED: Said = Said("Without {}", "{} 故障时");
+const ONE_NODE: Said = Said("If any one node fails", "任意一个节点故障时");
+const TWO_NODES: Said = Said("If any two nodes fail", "任意两个节点同时故障时");
+const ONE_NAMED: Said = Said("If {} fails", "{} 故障时");
+const NAMED: Said = Said("If {} fail", "{} 故障时");
 
-const GOES_ON: Said = Said("sending goes on", "继续写入");
-const GOES_ON_AFTER: Said = Said("sending goes on after {} s at most", "写入最多中断 {} 秒");
-/// RocketMQ's clients ask for routes every 30 s, and no server can shorten that.
-const CLIENTS: Said = Said(
-    "  Clients may need 30 s more to find the new master. `setPollNameServerInterval(1000)` makes it one second.\n",
-    "  客户端最多还需 30 秒才能找到新的主节点；设置 `setPollNameServerInterval(1000)` 后只需一秒。\n",
+const CONTINUE: Said = Said("producers continue", "写入不中断");
+const RESUME_WITHIN: Said = Said("producers resume within {} s", "写入最多中断 {} 秒");
+const RESUME: Said = Said("producers resume after a pause", "写入中断一段时间后恢复");
+const STOP: Said = Said("producers cannot send until recovery", "恢复之前无法写入");
+
+const NO_BROKER_FAILS: Said = Said("no broker fails", "没有 Broker 故障");
+const KEPT: Said = Said("no acknowledged message is lost", "已确认的消息不丢失");
+const AT_RISK: Said = Said("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
+const WAIT: Said = Said("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
+const WAIT_AT_RISK: Said = Said("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
+const LOST: Said = Said("acknowledged messages can be lost", "可能丢失已确认的消息");
+
+const VERDICT: Said = Said("{}: {}, and {}.", "{}：{}，{}。");
+const BUT_CUT_OFF: Said = Said(" But some clients may be disconnected.", "但部分客户端可能断开。");
+const ONLY_IF: Said = Said(" This holds only if {}.", "前提是：{}。");
+const ASSUMES: Said = Said(" This assumes that {}.", "此结论假定：{}。");
+
+const GROUP: Said = Said("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
+const ALIKE: Said = Said("{} and {} other groups", "{} 等 {} 组");
+const ONE_ALIKE: Said = Said("{} and {} other group", "{} 等 {} 组");
+const WORST_NODES: Said = Said("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
+const PENDING: Said = Said(
+    "These Pods stay Pending until a node is uncordoned: {}.",
+    "解除节点封锁之前，这些 Pod 将一直处于 Pending：{}。",
 );
-const STOPS: Said = Said("sending stops", "写入停止");
-const KEPT: Said = Said("no message is lost", "消息不丢失");
-const WAIT: Said = Said("some messages wait until it is back", "部分消息要等恢复后才能读取");
-const LOST: Said = Said("messages are lost", "会丢失消息");
-const WHOLE: Said = Said("{}: {}, and {}.\n", "{}：{}，{}。\n");
-const WHOLE_BUT: Said =
-    Said("{}: {}, and {}; but some clients may be cut off.\n", "{}：{}，{}；但部分客户端可能中断。\n");
+/// RocketMQ's clients ask for routes every 30 s, and no server can shorten that.
+const MEASURED: Said = Said(
+    "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up to 30 s.",
+    "中断时长在推荐的客户端设置下测得。未设置 `setPollNameServerInterval(1000)` 时，最多再加 30 秒。",
+);
+const NOT_MEASURED: Said = Said("The pause was not measured for this configuration.", "此配置下的中断时长未经测量。");
+const ASSUMPTIONS: Said = Said("\nAssumptions:\n", "\n假设：\n");
 
-const GROUP: Said = Said("  {}: {} of {} brokers left. {}.\n", "  {}：剩 {} / {} 个 Broker。{}。\n");
-const ALIKE: Said = Said("{} and {} more like it", "{} 等 {} 组");
-
-/// Returns the outcome of a loss for people: first the answer, then how each group comes to it.
-pub fn text(loss: &Loss, outcome: &Outcome, language: Language) -> String {
-    let sending = match (outcome.sending, outcome.pause) {
-        (Sending::Stops, _) => STOPS.text(language).to_owned(),
-        (Sending::GoesOn, 0) => GOES_ON.text(language).to_owned(),
-        (Sending::GoesOn, pause) => GOES_ON_AFTER.with(language, &[&pause.to_string()]),
-    };
-    let messages = match outcome.messages {
-        Messages::Kept => KEPT,
-        Messages::Wait => WAIT,
-        Messages::Lost => LOST,
-    };
-    let whole = if outcome.cut_off.is_empty() || outcome.sending == Sending::Stops { WHOLE } else { WHOLE_BUT };
-    let answer = whole.with(language, &[&without(loss, language), &sending, messages.text(language)]);
-    let mut groups = outcome.groups.iter().fold(answer, |text, fate| text + &group(fate, language));
-    if outcome.sending == Sending::GoesOn && outcome.pause > 0 {
-        groups += CLIENTS.text(language);
+/// Returns the outcome of each loss, then the assumptions of all of them. The first line is the first verdict.
+pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
+    let texts: Vec<String> = answers.iter().map(|(loss, assessment)| answer(loss, assessment, language)).collect();
+    let mut text = texts.join("\n") + ASSUMPTIONS.text(language);
+    let mut listed: Vec<&Assumption> = Vec::new();
+    for assumption in answers.iter().flat_map(|(_, assessment)| &assessment.assumptions) {
+        if !listed.contains(&assumption) {
+            listed.push(assumption);
+            text.extend(["  - ", &assumptions::sentence(assumption, language), "\n"]);
+        }
     }
-    outcome.cut_off.iter().fold(groups, |text, why| text + "  " + cut_off(*why).text(language) + "\n")
+    text
 }
 
-fn without(loss: &Loss, language: Language) -> String {
-    match loss {
-        Loss::OneNode => ONE_NODE.text(language).to_owned(),
-        Loss::TwoNodes => TWO_NODES.text(language).to_owned(),
-        Loss::Named(names) => NAMED.with(language, &[&names.join(language.pick(" and ", " 和 "))]),
+/// Returns the outcome of a loss alone. Only [`report`] has the assumptions and the length of the pause.
+pub fn text(loss: &Loss, outcome: &Outcome, language: Language) -> String {
+    [verdict(loss, outcome, None, language)].into_iter().chain(details(outcome, language)).fold(String::new(), append)
+}
+
+/// Appends a line; all but the first are indented.
+fn append(mut text: String, line: impl AsRef<str>) -> String {
+    let indent = if text.is_empty() { "" } else { "  " };
+    text.extend([indent, line.as_ref(), "\n"]);
+    text
+}
+
+fn answer(loss: &Loss, assessment: &Assessment, language: Language) -> String {
+    let outcome = assessment.outcome();
+    let mut first = verdict(loss, outcome, Some(assessment), language);
+    let conditions: Vec<String> =
+        assessment.assumptions.iter().filter_map(|one| assumptions::condition(one, language)).collect();
+    if !conditions.is_empty() {
+        let frame = if outcome.is_survived() { ONLY_IF } else { ASSUMES };
+        first += &fill(frame, language, &[&clauses(&conditions, language)]);
     }
+    let about = |said, names: &[String]| (!names.is_empty()).then(|| fill(said, language, &[&list(names, language)]));
+    let mut lines = vec![first];
+    lines.extend(about(WORST_NODES, &assessment.worst_nodes));
+    lines.extend(details(outcome, language));
+    lines.extend(assessment.causes.iter().map(|why| cause(*why).text(language).to_owned()));
+    lines.extend(about(PENDING, &assessment.pending));
+    if outcome.sending == Sending::GoesOn && outcome.pause > 0 {
+        lines.push(if assessment.is_pause_measured { MEASURED } else { NOT_MEASURED }.text(language).to_owned());
+    }
+    lines.into_iter().fold(String::new(), append)
+}
+
+fn clauses(clauses: &[String], language: Language) -> String {
+    match (language, clauses) {
+        (Language::English, [rest @ .., last]) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        _ => clauses.join("；"),
+    }
+}
+
+fn verdict(loss: &Loss, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
+    let sending = match outcome.sending {
+        Sending::Stops => STOP,
+        Sending::GoesOn if outcome.pause == 0 => CONTINUE,
+        Sending::GoesOn if assessment.is_some_and(Assessment::is_pause_measured) => RESUME_WITHIN,
+        Sending::GoesOn => RESUME,
+    };
+    let risks = assessment.map_or_else(Vec::new, risks);
+    let messages = match (outcome.messages, risks.is_empty()) {
+        (Messages::Kept, true) => KEPT,
+        (Messages::Kept, false) if outcome.spares_brokers() => NO_BROKER_FAILS,
+        (Messages::Kept, false) => AT_RISK,
+        (Messages::Wait, true) => WAIT,
+        (Messages::Wait, false) => WAIT_AT_RISK,
+        (Messages::Lost, _) => LOST,
+    };
+    let failure = match loss {
+        Loss::OneNode => fill(ONE_NODE, language, &[]),
+        Loss::TwoNodes => fill(TWO_NODES, language, &[]),
+        Loss::Named(names) => {
+            fill(if names.len() == 1 { ONE_NAMED } else { NAMED }, language, &[&list(names, language)])
+        }
+    };
+    let sending = fill(sending, language, &[&outcome.pause.to_string()]);
+    let verdict = fill(VERDICT, language, &[&failure, &sending, &fill(messages, language, &[&list(&risks, language)])]);
+    let is_cut_off = !outcome.cut_off.is_empty() && outcome.sending == Sending::GoesOn;
+    verdict + if is_cut_off { BUT_CUT_OFF.text(language) } else { "" }
+}
+
+fn risks(assessment: &Assessment) -> Vec<String> {
+    assessment.risks.iter().map(ToString::to_string).collect()
+}
+
+fn details(outcome: &Outcome, language: Language) -> impl Iterator<Item = String> {
+    let groups = outcome.groups.iter().map(move |fate| group(fate, language));
+    groups.chain(outcome.cut_off.iter().map(move |why| cut_off(*why).text(language).to_owned()))
 }
 
 fn group(fate: &Fate, language: Language) -> String {
     let (left, brokers) = (fate.left.to_string(), fate.brokers.to_string());
-    let others = language.pick(&(fate.count - 1).to_string(), &fate.count.to_string()).to_owned();
-    let name = if fate.count == 1 { fate.group.clone() } else { ALIKE.with(language, &[&fate.group, &others]) };
-    GROUP.with(language, &[&name, &left, &brokers, reason(fate.reason).text(language)])
+    let others = language.pick(&fate.count.saturating_sub(1).to_string(), &fate.count.to_string()).to_owned();
+    let first = list(std::slice::from_ref(&fate.group), language);
+    let name = match fate.count {
+        1 => first,
+        2 => fill(ONE_ALIKE, language, &[&first, &others]),
+        _ => fill(ALIKE, language, &[&first, &others]),
+    };
+    fill(GROUP, language, &[&name, &left, &brokers, reason(fate.reason).text(language)])
+}
+
+/// Fills the gaps of a sentence. Braces in a name are not gaps.
+fn fill(said: Said, language: Language, gaps: &[&str]) -> String {
+    let mut pieces = said.text(language).split("{}");
+    let mut text: String = pieces.next().into_iter().collect();
+    text.extend(gaps.iter().zip(pieces).flat_map(|(gap, piece)| [*gap, piece]));
+    text
+}
+
+/// A sentence lists at most this many names.
+const MOST_NAMES: usize = 6;
+
+/// Joins names, without their control characters.
+fn list(names: &[String], language: Language) -> String {
+    let mut text = String::new();
+    for (number, name) in names.iter().take(MOST_NAMES).enumerate() {
+        if number > 0 {
+            text +=
+                if number + 1 == names.len() { language.pick(" and ", " 和 ") } else { language.pick(", ", "、") };
+        }
+        text.extend(name.chars().map(|letter| if letter.is_control() { '\u{fffd}' } else { letter }));
+    }
+    if names.len() > MOST_NAMES {
+        text += &fill(Said(", … ({} in all)", "……（共 {} 个）"), language, &[&names.len().to_string()]);
+    }
+    text
 }
 
 fn reason(reason: Reason) -> Said {
     match reason {
-        Reason::Untouched => Said("Nothing happens to them", "不受影响"),
-        Reason::TakenOver => Said("Another one takes over", "由另一个接管"),
-        Reason::MasterLeft => Said("The master is one of them", "主节点仍在"),
-        Reason::TooFewLeft => Said("That is too few for a message to count as stored", "剩余副本太少，无法确认写入"),
-        Reason::NoHeir => Said("In this mode nobody takes over from a master", "此模式不会自动切换主节点"),
-        Reason::NoElection => Said("Too few controllers are left to elect a master", "剩余的控制器不足以选出主节点"),
-        Reason::HeirGone => Said(
-            "Controllers may choose one that has died too, and then nobody takes over until it is back",
-            "控制器可能选中同样发生故障的 Broker，要等它恢复后才有主节点",
-        ),
-        Reason::NoNameServer => {
-            Said("No name server is left to tell clients of the next master", "没有 NameServer 告知客户端新的主节点")
+        Reason::Untouched => Said("This failure does not affect them", "不受此故障影响"),
+        Reason::TakenOver => Said("A replica becomes master", "一个副本成为新的主 Broker"),
+        Reason::MasterLeft => Said("The master is one of them", "主 Broker 仍在"),
+        Reason::TooFewLeft => Said("That is too few to acknowledge a message", "剩余副本太少，无法确认写入"),
+        Reason::NoHeir => Said("This configuration has no automatic failover", "此配置没有自动主备切换"),
+        Reason::NoElection => {
+            Said("The controllers have no quorum to elect a master", "控制器失去多数派，无法选出主 Broker")
         }
+        Reason::HeirGone => Said(
+            "The controllers may elect a failed broker, which blocks failover until it returns",
+            "控制器可能选中同样发生故障的 Broker，在它恢复之前无法完成主备切换",
+        ),
+        Reason::NoNameServer => Said(
+            "Clients cannot look up the new master without a name server",
+            "没有 NameServer，客户端查不到新的主 Broker",
+        ),
         Reason::AddressGone => Said(
-            "But clients may know the master by the address of the dead node, though it runs on another",
-            "但客户端可能以故障节点的地址访问主节点，而主节点在另一节点上运行",
+            "The master may advertise the address of the failed node, although it runs on another",
+            "主 Broker 虽在其他节点上运行，注册的却可能是故障节点的地址",
+        ),
+    }
+}
+
+fn cause(cause: Cause) -> Said {
+    match cause {
+        Cause::EphemeralStore => {
+            Said("The message store is deleted with its Pod (RMQ601).", "消息存储会随 Pod 一起删除（RMQ601）。")
+        }
+        Cause::DledgerRecovery => Said(
+            "DLedger on this version loses messages after an unclean restart (RMQ301).",
+            "此版本的 DLedger 在非正常重启后会丢失消息（RMQ301）。",
+        ),
+        Cause::ReplicationDefect => Said(
+            "On this version, the new master can lack topics or messages (RMQ405).",
+            "在此版本上，新的主 Broker 可能缺少主题或消息（RMQ405）。",
+        ),
+        Cause::IncompleteReplicas => Said(
+            "A config key leaves replicas without some messages (RMQ406).",
+            "某个配置项导致副本缺少部分消息（RMQ406）。",
+        ),
+        Cause::Unreplicated => Said(
+            "The master acknowledges messages before the replica that succeeds it has them.",
+            "主 Broker 确认消息时，接替它的副本可能还没有收到该消息。",
+        ),
+        Cause::Unflushed => Said(
+            "Every broker that has the latest messages can fail before it flushes them to disk.",
+            "保存最新消息的 Broker 可能在刷盘之前全部故障。",
         ),
     }
 }
@@ -89,31 +233,78 @@ fn reason(reason: Reason) -> Said {
 fn cut_off(why: CutOff) -> Said {
     match why {
         CutOff::AtBrokers => Said(
-            "Clients outside know each broker by the address of a node, and it can run on another (RMQ501).",
+            "External clients reach each broker at the address of one node, but it can run on another (RMQ501).",
             "集群外的客户端以节点地址访问 Broker，而 Broker 可能在另一节点上运行（RMQ501）。",
         ),
         CutOff::AtProxies => Said(
-            "Clients outside reach the proxies at the address of one node. `proxy.address` can name another way in.",
+            "External clients reach the proxies at the address of one node. Set `proxy.address` to another endpoint.",
             "集群外的客户端以某一节点的地址访问 Proxy。可用 `proxy.address` 指定其他入口。",
         ),
         CutOff::NoProxy => Said(
-            "No proxy is left: its clients wait about six minutes, until Kubernetes starts it on another node.",
-            "没有剩余的 Proxy：其客户端需等待约六分钟，直到 Kubernetes 在另一节点上启动它。",
+            "No proxy remains. After a node failure, Kubernetes needs about six minutes and a schedulable node to replace one.",
+            "没有剩余的 Proxy。节点故障后，Kubernetes 约需六分钟才能在可调度的节点上重建它。",
         ),
         CutOff::NoNameServer => Said(
-            "No name server is left: clients that run go on, and new ones cannot connect.",
-            "没有剩余的 NameServer：已连接的客户端不受影响，新客户端无法连接。",
+            "No name server remains: running clients keep their cached routes, and new clients cannot connect.",
+            "没有剩余的 NameServer：运行中的客户端沿用缓存的路由，新客户端无法连接。",
         ),
+    }
+}
+
+#[derive(Serialize)]
+struct Answer<'a> {
+    survived: bool,
+    #[serde(flatten)]
+    outcome: &'a Outcome,
+}
+
+impl<'a> Answer<'a> {
+    fn new(outcome: &'a Outcome) -> Self {
+        Self { survived: outcome.is_survived(), outcome }
     }
 }
 
 /// Returns JSON: the fields of [`Outcome`], with `survived`.
 pub fn json(outcome: &Outcome) -> String {
+    json::document(&Answer::new(outcome))
+}
+
+/// Returns the fields of [`json()`], followed by the causes and assumptions of the outcome.
+pub fn report_json(assessment: &Assessment) -> String {
     #[derive(Serialize)]
-    struct Answer<'a> {
-        survived: bool,
+    #[serde(rename_all = "camelCase")]
+    struct Report<'a> {
         #[serde(flatten)]
-        outcome: &'a Outcome,
+        answer: Answer<'a>,
+        conditional: bool,
+        pause_measured: bool,
+        loss_causes: &'a [Cause],
+        loss_findings: Vec<String>,
+        worst_nodes: &'a [String],
+        pending_pods: &'a [String],
+        assumptions: Vec<Entry<'a>>,
     }
-    json::document(&Answer { survived: outcome.is_survived(), outcome })
+    #[derive(Serialize)]
+    struct Entry<'a> {
+        #[serde(flatten)]
+        assumption: &'a Assumption,
+        condition: bool,
+        text: String,
+    }
+    let entry = |assumption| Entry {
+        assumption,
+        condition: assumptions::condition(assumption, Language::English).is_some(),
+        text: assumptions::sentence(assumption, Language::English),
+    };
+    let entries: Vec<Entry<'_>> = assessment.assumptions.iter().map(entry).collect();
+    json::document(&Report {
+        answer: Answer::new(assessment.outcome()),
+        conditional: entries.iter().any(|entry| entry.condition),
+        pause_measured: assessment.is_pause_measured,
+        loss_causes: &assessment.causes,
+        loss_findings: risks(assessment),
+        worst_nodes: &assessment.worst_nodes,
+        pending_pods: &assessment.pending,
+        assumptions: entries,
+    })
 }

@@ -1,10 +1,13 @@
 //! `lint`: what is wrong with values and with manifests of anyone.
 
+mod values;
+
 use std::collections::BTreeSet;
 
 use super::expand::{self, OwnObject};
 use crate::cluster::model::Model;
-use crate::cluster::{Fact, RequestedRelease, Role, checks};
+use crate::cluster::survival::Setup;
+use crate::cluster::{Fact, Role, checks};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
 use crate::documents::{self, Document, Identity};
 use crate::foreign::{ConfigText, Finder, Found};
@@ -36,7 +39,8 @@ pub struct Linted {
 ///
 /// # Diagnostics
 ///
-/// Those of [`render()`](super::render()) for values, of [`checks::judge`] for manifests, and `INVALID_YAML`.
+/// Those of [`checks::judge`] for manifests, and `INVALID_YAML`. For values, those of [`render()`](super::render()), and
+/// those of the rendered manifests as warnings.
 pub fn lint(sources: &Sources, files: &[SourceId]) -> Linted {
     judged(sources, files).done
 }
@@ -73,13 +77,17 @@ pub(super) fn addresses(sources: &Sources, files: &[SourceId]) -> (Found, Diagno
     (found, done.findings)
 }
 
-/// Returns what runs by manifests.
+/// Returns the cluster that manifests describe, with its live status and the lint findings that affect a failure.
 ///
 /// # Diagnostics
 /// `INVALID_YAML`.
-pub(super) fn model(sources: &Sources, files: &[SourceId]) -> Report<Model> {
-    let Seen { done, found, .. } = look(sources, files, &BTreeSet::new());
-    Report::done(Model::of_manifests(&found, sources)).after(done.findings).sound()
+pub(super) fn setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
+    let Seen { done, found, texts } = look(sources, files, &BTreeSet::new());
+    let mut setup = Setup::of_manifests(&found, sources);
+    let mut findings = checks::judge(setup.model());
+    findings.extend(lint::judge(&found, sources, &texts.trees, &texts.loose).findings);
+    setup.consider(&lint::causes(&findings), &lint::MESSAGE_LOSS);
+    Report::done(setup).after(done.findings).sound()
 }
 
 /// Looks at the last of several objects with one name in one file: the others come to nothing.
@@ -162,7 +170,7 @@ const KUBEBLOCKS: &str = "apps.kubeblocks.io";
 const MOST_STRANGE: usize = 3;
 
 fn is_strange(found: &Diagnostic) -> bool {
-    found.code == code::UNKNOWN_KEY && !found.help.iter().any(|help| help.starts_with("did you mean"))
+    found.code == code::UNKNOWN_KEY && !found.said.iter().any(Sentence::is_suggestion)
 }
 
 struct Lint<'a, 'h> {
@@ -198,7 +206,7 @@ impl<'a> Lint<'a, '_> {
             return self.done.left.push((file, left));
         }
         if is_values {
-            let found = self.rendered(Input::File(file));
+            let found = values::findings(self.sources, Input::File(file), only);
             if found.iter().filter(|found| is_strange(found)).count() >= MOST_STRANGE {
                 return self.done.left.push((file, Left::ChartValues));
             }
@@ -232,10 +240,6 @@ impl<'a> Lint<'a, '_> {
         role.is_some()
     }
 
-    fn rendered(&self, input: Input) -> Diagnostics {
-        super::render(self.sources, &[input], &RequestedRelease::default(), &[]).diagnostics
-    }
-
     fn document(&mut self, document: &Document<'a>, node: &Node) {
         if self.hidden.contains(&self.texts.documents.len()) || lint::is_patch(node) {
             return;
@@ -250,7 +254,7 @@ impl<'a> Lint<'a, '_> {
                 Ok(Some(OwnObject::Cluster)) => {
                     self.done.seen += 1;
                     let input = Input::Document { source: document.source, span: document.location().span };
-                    self.done.findings.extend(self.rendered(input));
+                    self.done.findings.extend(values::findings(self.sources, input, object.node.get("spec")));
                 }
                 Ok(_) => {}
                 Err(error) => self.done.findings.extend(error),

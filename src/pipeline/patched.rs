@@ -41,7 +41,7 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
     found
 }
 
-fn is_meant(object: &Rendered, target: &Target) -> bool {
+pub(super) fn is_meant(object: &Rendered, target: &Target) -> bool {
     let is = |wanted: &Option<String>, found: &str| wanted.as_ref().is_none_or(|wanted| wanted == found);
     let is_component = target.component.as_ref().is_none_or(|word| object.component.is_meant_by(word));
     is(&target.kind, object.kind) && is(&target.name, &object.name) && is_component

@@ -1,10 +1,10 @@
-//! What comes of a loss, whoever describes the cluster.
+//! The effect of a failure on a cluster that values or manifests describe.
 
 use super::described::{Described, described};
 use super::lint;
-use crate::cluster::RequestedRelease;
-use crate::cluster::model::Model;
-use crate::cluster::survival::{self, Loss, Outcome};
+use super::rendered::Stream;
+use crate::cluster::survival::{Assessment, Loss, Outcome, Setup};
+use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
 use crate::source::Sources;
 use crate::values::Input;
@@ -12,44 +12,71 @@ use crate::values::Input;
 /// Returns what comes of each loss: the inputs are values, or manifests of anyone.
 ///
 /// # Diagnostics
-/// Those of [`super::known`] for values; RMQ062 when the cluster has nothing of a name, RMQ063 when manifests do not tell enough.
+/// Those of [`assessments`].
 pub fn survival(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
     losses: &[Loss],
 ) -> Report<Vec<Outcome>> {
-    model(sources, inputs, release).try_map(|model| losses.iter().map(|loss| outcome(&model, loss)).collect())
+    assessments(sources, inputs, release, losses).map(|all| all.iter().map(|one| one.outcome().clone()).collect())
 }
 
-fn outcome(model: &Model, loss: &Loss) -> Result<Outcome, Diagnostics> {
-    if let Loss::Named(names) = loss
-        && let Some(name) = names.iter().find(|name| !may_be_there(model, name))
-    {
-        return Err(not_there(model, name).into());
+/// Returns the outcome of each loss, with the assumptions behind it.
+///
+/// # Diagnostics
+/// Those of [`setup`]; RMQ062 when the cluster has nothing of a name, RMQ063 when manifests do not tell enough.
+pub fn assessments(
+    sources: &Sources,
+    inputs: &[Input],
+    release: &RequestedRelease,
+    losses: &[Loss],
+) -> Report<Vec<Assessment>> {
+    setup(sources, inputs, release).try_map(|setup| losses.iter().map(|loss| assess(&setup, loss)).collect())
+}
+
+/// Returns the cluster whose failures are assessed. Values are assessed by the manifests that they render.
+///
+/// # Diagnostics
+/// Those of [`super::known`] and of patches for values; `INVALID_YAML` for manifests.
+pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
+    match described(sources, inputs) {
+        Ok(Described::Values(values)) => super::known(sources, &values, release).and_then(|cluster| rendered(&cluster)),
+        Ok(Described::Manifests(files)) => lint::setup(sources, &files),
+        Err(error) => Report::failed(error),
     }
-    survival::outcome(model, loss).map_err(|why| {
+}
+
+fn rendered(cluster: &Cluster) -> Report<Setup> {
+    super::objects(cluster, &[]).map(|objects| {
+        let stream = Stream::new(&objects);
+        let setup = lint::setup(&stream.sources, &[stream.file]).value;
+        setup.map_or_else(|| Setup::from(cluster), |setup| setup.with_values(cluster))
+    })
+}
+
+fn assess(setup: &Setup, loss: &Loss) -> Result<Assessment, Diagnostics> {
+    if let Loss::Named(names) = loss
+        && let Some(name) = names.iter().find(|name| !may_be_there(setup, name))
+    {
+        return Err(not_there(setup, name).into());
+    }
+    setup.assess(loss).map_err(|why| {
         Diagnostic::error(code::OUTCOME_UNKNOWN, "these manifests do not say what comes of it").note(why).into()
     })
 }
 
 /// Where the nodes have no names, any name may be one of them, but for that of one more Pod of a workload.
-fn may_be_there(model: &Model, name: &str) -> bool {
+fn may_be_there(setup: &Setup, name: &str) -> bool {
+    let model = setup.model();
     let workload =
         name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(workload, _)| workload);
     let is_made = |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
-    model.has(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_made)
+    setup.knows(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_made)
 }
 
-fn model(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Model> {
-    match described(sources, inputs) {
-        Ok(Described::Values(values)) => super::known(sources, &values, release).map(|cluster| Model::from(&cluster)),
-        Ok(Described::Manifests(files)) => lint::model(sources, &files),
-        Err(error) => Report::failed(error),
-    }
-}
-
-fn not_there(model: &Model, name: &str) -> Diagnostic {
+fn not_there(setup: &Setup, name: &str) -> Diagnostic {
+    let model = setup.model();
     let shown: String = name.chars().take(80).collect();
     let found =
         Diagnostic::error(code::NOT_THERE, say!("the cluster has no node and no Pod `{}`", shown.escape_debug()));
@@ -93,7 +120,8 @@ mod tests {
             ("broker: {acknowledge: oneCopy}", Loss::TwoNodes, Kept, NoElection),
             ("broker: {acknowledge: oneCopy}", named(&["rocketmq-broker-0", "rocketmq-broker-1"]), Kept, HeirGone),
             ("broker: {replicas: 2}", Loss::OneNode, Kept, TooFewLeft),
-            ("broker: {antiAffinity: none}", Loss::OneNode, Wait, TooFewLeft),
+            ("broker: {antiAffinity: none}", Loss::OneNode, Lost, TooFewLeft),
+            ("broker: {antiAffinity: none, config: {flushDiskType: SYNC_FLUSH}}", Loss::OneNode, Wait, TooFewLeft),
             (
                 "{acceptKnownDataLoss: true, broker: {antiAffinity: none, persistence: {type: emptyDir}}}",
                 Loss::OneNode,
@@ -102,12 +130,14 @@ mod tests {
             ),
             ("namesrv: {replicas: 1}", Loss::OneNode, Kept, NoNameServer),
             ("{mode: dledger, version: 4.9.7}", Loss::OneNode, Kept, TakenOver),
-            ("{mode: dledger, version: 4.9.7}", Loss::TwoNodes, Wait, TooFewLeft),
+            ("{mode: dledger, version: 4.9.7}", Loss::TwoNodes, Lost, TooFewLeft),
             ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", Loss::TwoNodes, Kept, TakenOver),
             ("mode: replicated", Loss::OneNode, Kept, NoHeir),
             ("mode: replicated", pod("broker-2"), Kept, MasterLeft),
-            ("{mode: replicated, broker: {acknowledge: oneCopy}}", Loss::OneNode, Wait, NoHeir),
-            ("mode: standalone", Loss::OneNode, Wait, NoHeir),
+            ("{mode: replicated, broker: {acknowledge: oneCopy}}", Loss::OneNode, Lost, NoHeir),
+            ("{mode: replicated, broker: {acknowledge: oneCopy}}", pod("broker-0"), Wait, NoHeir),
+            ("mode: standalone", Loss::OneNode, Lost, NoHeir),
+            ("mode: standalone", pod("broker-0"), Wait, NoHeir),
         ] {
             let outcome = outcome(values, &loss);
             let [fate] = outcome.groups.as_slice() else { panic!("{values}: {outcome:?}") };

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::own_metrics::OwnMetrics;
 use crate::cluster::model::Acknowledged;
+use crate::cluster::survival::FAILOVER_TIMERS;
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
 use crate::rocketmq::properties;
 use crate::values::Mode;
@@ -70,7 +71,7 @@ pub(super) fn number(cluster: &Cluster, key: &str) -> Option<u32> {
 fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> {
     let mut settings = BTreeMap::new();
     let of_mode: &[_] = match *cluster.mode {
-        Mode::Controller => &FAILOVER,
+        Mode::Controller => &FAILOVER_TIMERS,
         Mode::Replicated => &REPLICATED,
         Mode::Standalone | Mode::Dledger => &[],
     };
@@ -110,26 +111,6 @@ const FLUSH: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
 /// A master waits for a replica as long as it does for its disk. By default that is 3 s, after which clients give up, too: some
 /// were told of an error, others got a status that programs mostly do not look at, of a message that is in one place only.
 const REPLICATED: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
-
-/// What makes a failover short; the times are milliseconds.
-///
-/// A replica counts as complete at its next report, and learns of a new master at the latest when it registers again: of
-/// both RocketMQ's defaults (5 s and 30 s) are felt as time in which nobody can send. The others count when a node vanishes
-/// without a word. They say how soon a replica is given up, on which every message waits, how soon the next controller is
-/// found, and how long a broker waits for a name server that is gone, with its role undecided. A replica that vanished counts
-/// as complete until its connection is given up: a master with nothing to send takes it for one that has everything.
-///
-/// A silent master is given up after 10 s, as RocketMQ has it, and no sooner: if it lives, it goes on for a while beside the
-/// one that is elected, and what it takes then is lost.
-const FAILOVER: [(&str, &str); 7] = [
-    ("checkSyncStateSetPeriod", "1000"),
-    ("haHousekeepingInterval", "5000"),
-    ("haMaxTimeSlaveNotCatchup", "5000"),
-    ("haSendHeartbeatInterval", "500"),
-    ("registerBrokerTimeoutMills", "3000"),
-    ("registerNameServerPeriod", "10000"),
-    ("syncControllerMetadataPeriod", "2000"),
-];
 
 /// The threads that store messages, as many on every node.
 ///

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::load::{Input, SIZE_LIMIT};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, nearest, say};
 use crate::settings::shown::{clip, quote};
 use crate::source::{Location, SourceId};
 use crate::yaml::{self, Chunk, Duplicates, Entry, Mapping, Node, Value, slip};
@@ -200,7 +200,7 @@ fn not_a_mapping(path: &str, node: &Node) -> Diagnostic {
 
 fn stranger(entry: &Entry, key: &str) -> Diagnostic {
     let help = match nearest(key, ["metadata", "spec"]) {
-        Some(near) => say!("did you mean `{}`?", near),
+        Some(near) => Sentence::suggestion(near),
         None => "put values under `spec`".into(),
     };
     Diagnostic::error(code::UNKNOWN_KEY, say!("unknown key `{}` in a `{}` document", clip(key), KIND))

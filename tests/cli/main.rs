@@ -30,5 +30,6 @@ mod render;
 mod resource_list;
 mod secret;
 mod survives;
+mod survives_live;
 mod unread;
 mod usage;

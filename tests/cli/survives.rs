@@ -21,6 +21,130 @@ fn manifests_fare_as_the_values_that_they_came_from() {
 #[test]
 fn a_warning_is_said_once_for_both_answers() {
     let said = rmq(["survives", "-f", "src/cluster/checks/page_cache_starved/bad.yaml"]).run();
-    assert_eq!(said.stdout.matches("Without ").count(), 2, "{}", said.stdout);
+    assert_eq!(said.stdout.matches("If any ").count(), 2, "{}", said.stdout);
     assert_eq!(said.stderr.matches("warning[RMQ307]").count(), 1, "{}", said.stderr);
+}
+
+/// Returns the exit code and the text for values or manifests.
+pub(crate) fn report(input: &str, without: &str) -> (i32, String) {
+    let without = if without.is_empty() { vec![] } else { vec!["--without", without] };
+    let said = rmq(["survives", "-q", "-f", "-"].into_iter().chain(without)).stdin(input).run();
+    assert!(said.code < 2, "{}", said.stderr);
+    (said.code, said.stdout)
+}
+
+fn verdict(input: &str, without: &str) -> (i32, String) {
+    let (code, text) = report(input, without);
+    (code, text.lines().next().unwrap().split_once(": ").unwrap().1.to_owned())
+}
+
+pub(crate) const RESUME: &str = "producers resume within 20 s, and no acknowledged message is lost.";
+const SPREAD: &str = " This holds only if the name servers run on different nodes.";
+pub(crate) const STOP: &str = "producers cannot send until recovery, and no acknowledged message is lost.";
+const STOP_AND_LOSE: &str = "producers cannot send until recovery, and acknowledged messages can be lost.";
+
+#[test]
+fn a_verdict_that_needs_a_preference_says_so() {
+    assert_eq!(verdict("{}", ""), (0, format!("{RESUME}{SPREAD}")));
+    assert!(verdict("proxy: {enabled: true}", "").1.ends_with("nodes and the proxies run on different nodes."));
+    let required = "namesrv: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
+                    kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/component: namesrv}}}]}}}";
+    assert_eq!(verdict(required, ""), (0, RESUME.to_owned()));
+    assert_eq!(verdict("{}", "rocketmq-broker-0"), (0, RESUME.replace("20", "15")));
+    let colocated = required.replace("podAntiAffinity", "podAffinity");
+    assert_eq!(verdict(&colocated, ""), (1, STOP.to_owned()));
+}
+
+#[test]
+fn a_placement_that_is_known_to_be_bad_fails() {
+    let patch = |component, pod| {
+        let target = format!("{{kind: StatefulSet, component: {component}}}");
+        format!("patches: [{{target: {target}, strategic: {{spec: {{template: {{spec: {pod}}}}}}}}}]")
+    };
+    let among = |component, nodes| {
+        let term = format!("{{matchExpressions: [{{key: kubernetes.io/hostname, operator: In, values: [{nodes}]}}]}}");
+        let rule = format!("{{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{term}]}}}}");
+        format!("{component}: {{affinity: {{nodeAffinity: {rule}}}}}")
+    };
+    let pinned = "namesrv: {nodeSelector: {kubernetes.io/hostname: node1}}";
+    for values in
+        [pinned, &patch("namesrv", "{nodeName: node1}"), &patch("namesrv", "{affinity: null}"), &among("namesrv", "a")]
+    {
+        assert_eq!(verdict(values, ""), (1, STOP.to_owned()), "{values}");
+    }
+    assert_eq!(
+        verdict(&patch("broker", "{affinity: null}"), ""),
+        (1, format!("{STOP_AND_LOSE}{}", SPREAD.replace("holds only if", "assumes that")))
+    );
+    assert!(report(pinned, "").1.contains("The worst case is the failure of node1."));
+    assert_eq!(verdict(&among("broker", "a, b, c"), "").0, 0);
+    for values in [&among("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"] {
+        let (code, text) = report(values, "");
+        assert!(code == 1 && text.contains("leaves no node for them: rocketmq-broker-2."), "{text}");
+    }
+}
+
+#[test]
+fn an_unknown_name_never_gives_an_unqualified_answer() {
+    let condition = " This holds only if eu-west-1a is a single node and the name servers run on different nodes.";
+    assert_eq!(verdict("{}", "eu-west-1a"), (0, format!("{RESUME}{condition}")));
+    assert_eq!(verdict("{}", "eu-west-1a,eu-west-1a").0, 0);
+    assert!(report("{}", "a{}b").1.starts_with("If a{}b fails: producers resume"));
+    let json = rmq(["survives", "-o", "json", "--without", "eu-west-1a,rocketmq-namesrv-0"]).run().stdout;
+    let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+    assert_eq!((&json["conditional"], &json["pauseMeasured"]), (&true.into(), &true.into()));
+    let assumptions = json["assumptions"].as_array().unwrap().iter();
+    let assumptions: Vec<_> =
+        assumptions.map(|one| format!("{} {} {}", one["kind"], one["subjects"], one["condition"])).collect();
+    let expected = [
+        r#""pod" ["rocketmq-namesrv-0"] false"#,
+        r#""unknown-name" ["eu-west-1a"] true"#,
+        r#""name-servers-spread" ["rocketmq-namesrv"] true"#,
+        r#""in-sync" [] false"#,
+        r#""async-flush" [] false"#,
+    ];
+    assert_eq!(assumptions, expected);
+}
+
+#[test]
+fn no_verdict_contradicts_a_finding_about_message_loss() {
+    for (values, cause) in [
+        ("{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}", "RMQ301"),
+        ("{version: 5.3.3, acceptKnownDataLoss: true}", "RMQ405"),
+        ("{acceptKnownDataLoss: true, broker: {persistence: {type: emptyDir}}}", "RMQ601"),
+        ("{mode: standalone, broker: {groups: 2}}", "before it flushes"),
+        ("{mode: replicated, broker: {acknowledge: oneCopy}}", "before it flushes"),
+    ] {
+        let (code, text) = report(values, "");
+        assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");
+    }
+    let synchronous = "{mode: standalone, broker: {config: {flushDiskType: SYNC_FLUSH}}}";
+    assert!(verdict(synchronous, "").1.contains("some messages are unavailable meanwhile"));
+    let accepted = "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}";
+    assert_eq!(verdict(accepted, "rocketmq-namesrv-0"), (0, "producers continue, and no broker fails.".to_owned()));
+
+    let edited = |from, to| include_str!("../golden/minimal.yaml").replace(from, to);
+    let unclean =
+        edited("    scanInactiveMasterInterval=", "    enableElectUncleanMaster=true\n    scanInactiveMasterInterval=");
+    assert!(verdict(&unclean, "").1.contains("message loss cannot be ruled out (RMQ413)"));
+    for edit in ["allAckInSyncStateSet=false", "allAckInSyncStateSet=true\n    duplicationEnable=true"] {
+        assert!(verdict(&edited("allAckInSyncStateSet=true", edit), "").1.contains("can be lost"), "{edit}");
+    }
+    let untagged = edited("apache/rocketmq:5.5.0", "apache/rocketmq:latest");
+    assert!(verdict(&untagged, "").1.contains("the RocketMQ version has no known defect"));
+}
+
+#[test]
+fn a_pause_is_quoted_only_where_it_was_measured() {
+    for values in [
+        "{mode: dledger, version: 4.9.7}",
+        "broker: {coordinator: {enabled: false}}",
+        "broker: {coordinator: {election: false}}",
+        "broker: {replicas: 5}",
+        "broker: {config: {haHousekeepingInterval: 60000}}",
+        "broker: {config: {brokerNotActiveTimeoutMillis: 60000}}",
+    ] {
+        let (code, text) = report(values, "");
+        assert!(code == 0 && text.contains("was not measured") && !text.contains("20 s"), "{values}: {text}");
+    }
 }

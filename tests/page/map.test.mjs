@@ -10,22 +10,22 @@ export const tests = {
     await fresh(page);
     const picture = page.locator(".map");
     const gone = () => picture.locator(".gone").evaluateAll((all) => all.map((one) => one.dataset.pod ?? one.dataset.node));
-    await page.locator(".outcome").getByText("sending goes on after 20 s at most, and no message is lost").waitFor();
+    await page.locator(".outcome").getByText("producers resume within 20 s, and no acknowledged message is lost").waitFor();
     // A node is taken away on the map, and the link has it.
     await picture.getByRole("button", { name: /^node2/ }).click();
-    await page.locator(".outcome").getByText("Without node2").waitFor();
+    await page.locator(".outcome").getByText("If node2 fails").waitFor();
     assert.deepEqual((await gone()).sort(), ["node2", "rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"]);
     await shot(page, "map-without-node2");
     await page.getByRole("button", { name: "Share" }).click();
     await page.waitForFunction(() => location.hash.startsWith("#s="));
     const other = await open(page.url());
-    await other.page.locator(".outcome").getByText("Without node2").waitFor();
+    await other.page.locator(".outcome").getByText("If node2 fails").waitFor();
     // A second one may be one too many, and can be given back. Firefox presses no buttons behind another window.
     await page.bringToFront();
     await page.locator('.loss [data-value="node3"]').press("Enter");
-    await page.locator(".outcome").getByText("Without node2 and node3: sending stops").waitFor();
+    await page.locator(".outcome").getByText("If node2 and node3 fail: producers cannot send").waitFor();
     await page.keyboard.press("Enter");
-    await page.locator(".outcome").getByText("Without node2:").waitFor();
+    await page.locator(".outcome").getByText("If node2 fails:").waitFor();
     await page.keyboard.press("Enter");
     // What is off stands above the map, clients there say that nothing is sent, and one click brings all back.
     await page.locator(".off").getByText("2 are off: node2, node3.").waitFor();
@@ -53,7 +53,7 @@ export const tests = {
       new MutationObserver(() => (window.moved ??= shadowRoot.getAnimations().map(({ effect }) => effect.target.getAttribute("class")))).observe(shadowRoot, { childList: true });
     });
     await node.click();
-    await page.locator(".off").getByText("node 2 is off. Sending goes on after 20 s at most").waitFor();
+    await page.locator(".off").getByText("node 2 is off. Producers resume within 20 s").waitFor();
     await page.locator(".map [data-from=same-namespace]").getByText("goes on after 6 s, at most 20").waitFor();
     assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "was master"]);
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);

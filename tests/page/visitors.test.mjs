@@ -66,7 +66,7 @@ export const tests = {
     const { page, press, clicks } = await visit(tools, { ...TELEPHONE, locale: "zh-CN" });
     await press("生成集群配置");
     await page.locator("#panel .map").getByRole("button", { name: /^节点 2/ }).click();
-    await page.locator(".off").getByText("节点 2 已关闭。 写入最多中断 20 秒，消息不丢失。").waitFor();
+    await page.locator(".off").getByText("节点 2 已关闭。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
     await tools.shot(page, "telephone-chinese");
     await press("安装", "tab");
     assert.equal((await downloaded(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");

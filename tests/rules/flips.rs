@@ -69,6 +69,15 @@ const MAY_BE_SILENT: &[&str] = &[
     "tls.enabled in",
 ];
 
+/// Returns each accepted change as the text of its base and a `--set-json` expression.
+pub(crate) fn mutations() -> Vec<(String, String)> {
+    rows()
+        .iter()
+        .filter(|(_, row)| !row.is_refused)
+        .map(|(path, row)| (base(row.base), expression(path, row)))
+        .collect()
+}
+
 fn covers(named: &str, path: &str) -> bool {
     let path = instance(path);
     path == named || path.strip_prefix(named).is_some_and(|rest| rest.starts_with(['.', '[']))

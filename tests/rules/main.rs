@@ -19,4 +19,5 @@ mod ignored;
 #[path = "../known/mod.rs"]
 mod known;
 mod manifests;
+mod same_answer;
 mod taken;

@@ -7,7 +7,7 @@ use clap::{ArgMatches, Command};
 use super::{Subcommand, flags, inputs, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::cluster::survival::{Loss, Outcome};
+use crate::cluster::survival::Loss;
 use crate::diagnostic::Diagnostics;
 use crate::output;
 use crate::pipeline;
@@ -62,17 +62,15 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let names = names(&texts(matches, "without"));
     let losses = if names.is_empty() { vec![Loss::OneNode, Loss::TwoNodes] } else { vec![Loss::Named(names)] };
     let release = inputs::release(matches, session);
-    let outcomes = session.take(pipeline::survival(&session.sources, &session.inputs, &release, &losses))?;
-    session.is_denied = !outcomes.first().is_some_and(Outcome::is_survived);
+    let all = session.take(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
+    session.is_denied = !all.first().is_some_and(|first| first.outcome().is_survived());
     if text(matches, "output") == Some("json") {
-        return io::write_stdout(&outcomes.first().map(output::survival::json).unwrap_or_default());
+        return io::write_stdout(&all.first().map(output::survival::report_json).unwrap_or_default());
     }
     // If the cluster does not survive the loss of one node, the loss of two is not shown.
-    let told = if session.is_denied { 1 } else { losses.len() };
-    let answers = losses.iter().zip(&outcomes).take(told);
-    let answers: Vec<String> =
-        answers.map(|(loss, outcome)| output::survival::text(loss, outcome, io::language())).collect();
-    io::write_stdout(&answers.join("\n"))
+    let shown = if session.is_denied { 1 } else { losses.len() };
+    let answers: Vec<_> = losses.iter().zip(&all).take(shown).collect();
+    io::write_stdout(&output::survival::report(&answers, io::language()))
 }
 
 #[cfg(test)]

@@ -53,6 +53,7 @@ pub(crate) use broker_value_type::{expected, misread};
 pub use derived_broker_key::is_derived;
 pub(crate) use password_in_config::finding as password;
 pub use ports::{needs_other_range, taken as node_ports};
+pub(crate) use store_too_small::finding as small_store;
 pub(crate) use unknown_broker_key::{absent, is_better_ignored};
 
 /// The code of a config key that nobody reads.
@@ -78,6 +79,15 @@ pub(crate) const CONSOLE_WITHOUT_LOGIN: Code = console_without_login::CHECK.code
 
 /// The code of a store that goes with its Pod.
 pub(crate) const STORAGE_EPHEMERAL: Code = storage_ephemeral::CHECK.code;
+
+/// The code of DLedger on a version that loses messages.
+pub(crate) const DLEDGER_MESSAGE_LOSS: Code = dledger_message_loss::CHECK.code;
+
+/// The code of a version whose replication is defective.
+pub(crate) const VERSION_UNFIT: Code = version_unfit::CHECK.code;
+
+/// The code of a config key that weakens replication.
+pub(crate) const UNPROVEN_KEY: Code = unproven_broker_key::CHECK.code;
 
 /// The code of brokers that share name and id.
 pub(crate) const TWINS: Code = broker_name_clash::CHECK.code;

@@ -93,10 +93,20 @@ pub struct Team {
     pub pods: Vec<String>,
     /// The node of each, where Kubernetes has no choice.
     pub nodes: Vec<String>,
-    /// True when no node has two of them, or Kubernetes avoids it.
+    /// True when no node has two of them. For name servers and proxies without a `circle`, that is only a preference.
     pub is_apart: bool,
     /// The same word for all teams of whose Pods no node has two; nothing where others may be on their nodes.
     pub circle: Option<String>,
+}
+
+impl Team {
+    /// Records that the Pods can run only on these nodes, where that decides how many of them share one.
+    pub(crate) fn confine(&mut self, nodes: &[String]) {
+        let is_crowded = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
+        if self.nodes.is_empty() && is_crowded {
+            self.nodes = nodes.iter().cycle().take(self.pods.len()).cloned().collect();
+        }
+    }
 }
 
 /// Proxies: any of them serves any client.

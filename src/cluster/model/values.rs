@@ -48,17 +48,23 @@ fn pods(stateful_set: &str, count: u32) -> Vec<String> {
     (0..count).map(|ordinal| naming::pod(stateful_set, ordinal)).collect()
 }
 
-/// Kubernetes avoids to put two of them on one node.
+/// Pins Pods to the node that their `nodeSelector` names.
+fn placed(mut team: Team, process: &Process) -> Team {
+    if let Some(node) = process.workload.node_selector.get("kubernetes.io/hostname") {
+        team.confine(std::slice::from_ref(node));
+    }
+    team
+}
+
+/// Name servers have preferred anti-affinity, or that of the brokers when they embed the controllers.
 fn name_servers(cluster: &Cluster) -> Team {
     let name = naming::name_servers(&cluster.release.name);
     let pods = pods(&name, *cluster.name_servers.replicas);
-    Team {
-        name,
-        pods,
-        nodes: Vec::new(),
-        is_apart: !cluster.has_embedded_controllers() || is_apart(cluster),
-        circle: None,
-    }
+    let rule =
+        if cluster.has_embedded_controllers() { *cluster.brokers.anti_affinity } else { AntiAffinity::Preferred };
+    let circle = (rule == AntiAffinity::Required).then(|| name.clone());
+    let team = Team { name, pods, nodes: Vec::new(), is_apart: rule != AntiAffinity::None, circle };
+    placed(team, &cluster.name_servers.process)
 }
 
 /// An address that several nodes have moves to one that is left.
@@ -67,9 +73,9 @@ fn proxies(cluster: &Cluster, found: &crate::cluster::Proxies) -> Proxies {
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
     let entrance = nodes.next().filter(|_| nodes.next().is_none());
     let name = naming::proxies(&cluster.release.name);
-    let pods = (0..*found.replicas).map(|_| name.clone()).collect();
+    let pods = pods(&name, *found.replicas);
     Proxies {
-        team: Team { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
+        team: placed(Team { name, pods, nodes: Vec::new(), is_apart: true, circle: None }, &found.process),
         entrance: entrance.map(|node| node.name.value.clone()),
     }
 }
@@ -82,13 +88,14 @@ fn is_apart(cluster: &Cluster) -> bool {
 fn team(cluster: &Cluster, group: &BrokerGroup) -> Team {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let nodes = group.members.iter().filter_map(|member| cluster.nodes.get(member.node?));
-    Team {
+    let team = Team {
         name: group.stateful_set.clone(),
         pods: group.members.iter().map(|member| member.pod.clone()).collect(),
         nodes: nodes.filter(|_| is_pinned).map(|node| node.name.value.clone()).collect(),
         is_apart: is_apart(cluster),
         circle: None,
-    }
+    };
+    placed(team, &cluster.brokers.process)
 }
 
 impl From<&Cluster> for Acknowledged {
@@ -120,16 +127,14 @@ fn advertised(cluster: &Cluster) -> Fact<Advertised> {
 
 fn controllers(cluster: &Cluster, found: &crate::cluster::Controllers) -> Controllers {
     let persistence = &cluster.brokers.persistence;
-    let team = match found.process {
-        Some(_) => Team {
-            name: found.stateful_set.clone(),
-            pods: pods(&found.stateful_set, *found.replicas),
-            nodes: Vec::new(),
-            is_apart: is_apart(cluster),
-            circle: None,
-        },
-        None => name_servers(cluster),
+    let team = Team {
+        name: found.stateful_set.clone(),
+        pods: pods(&found.stateful_set, *found.replicas),
+        nodes: Vec::new(),
+        is_apart: is_apart(cluster),
+        circle: None,
     };
+    let team = placed(team, found.process.as_ref().unwrap_or(&cluster.name_servers.process));
     Controllers { replicas: found.replicas.clone(), store: Ok(persistence.with(persistence.r#type)), team }
 }
 

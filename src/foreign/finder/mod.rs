@@ -8,10 +8,12 @@ use super::config::{Config, ConfigMap, FileId};
 use super::container::{Around, Container, ToldConfig, fact};
 use super::evidence::{Evidence, Sign, Verdict, Weight, weigh};
 use super::files::{Files, TellingFile};
+use super::live::{self, Live};
 use super::network::{Budget, Ingress, Service};
 use super::operated::{OPERATOR, Operated};
 use super::pinned::NodeVolume;
 use super::scaler::Scaler;
+use super::traits::Traits;
 use super::volume::{self, Volume, VolumeSource};
 use super::{Environment, Found, Part, Place, Unsure, Workload, scaler, store};
 use crate::cluster::{Fact, Role};
@@ -35,6 +37,8 @@ pub struct Finder {
     betas: Vec<(Fact<String>, Identity)>,
     disks: BTreeSet<String>,
     node_ports: BTreeMap<u16, Identity>,
+    traits: BTreeMap<Place, Traits>,
+    live: Live,
 }
 
 /// By namespace and name.
@@ -59,6 +63,7 @@ impl Finder {
 
     fn object(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
         let identity = &object.identity;
+        self.live.look(object);
         let version =
             object.node.get("apiVersion").filter(|version| version.as_str().is_some_and(|it| it.contains("beta")));
         self.betas.extend(version.and_then(|version| {
@@ -135,6 +140,7 @@ impl Finder {
         // Of the volumes of such a resource, only the operator knows where they are mounted.
         let volumes =
             volumes.into_iter().filter(|volume| operated.is_none() || volume.config_maps().is_empty()).collect();
+        self.traits.insert(place.clone(), Traits::new(object.node, spec));
         let mut workload = Workload { variables, ..Workload::of(object, place, pod, volumes, operated) };
         workload.template = origin.template().map(str::to_owned);
         self.candidates.push(Candidate { workload, containers, resource });
@@ -145,8 +151,8 @@ impl Finder {
         let name = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
         let all: BTreeSet<_> = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect();
         self.candidates.retain(|Candidate { workload, .. }| {
-            let owner = workload.owner.clone();
-            !owner.is_some_and(|(kind, name)| all.contains(&(workload.identity.namespace.clone(), kind, name)))
+            let mut owners = workload.owner.iter().flat_map(live::owners);
+            !owners.any(|(kind, name)| all.contains(&(workload.identity.namespace.clone(), kind, name)))
         });
     }
 
@@ -164,6 +170,8 @@ impl Finder {
             disks: self.disks,
             node_ports: self.node_ports,
             node_volumes: self.node_volumes,
+            traits: self.traits,
+            live: self.live,
             ..Found::default()
         };
         let files = Files::of(&config_maps);

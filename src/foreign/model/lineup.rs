@@ -170,16 +170,17 @@ fn group(found: &Found, seats: &[Seat<'_>], circles: &Circles<'_>) -> Group {
         let is_only = first.workload.pods() == 1 || seats.iter().filter(|seat| seat.part == first.part).count() > 1;
         if is_only { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
     });
-    Group {
-        team: Team {
-            name: name.unwrap_or_default(),
-            pods: seats.iter().map(|seat| seat.workload.pod_name(seat.ordinal)).collect(),
-            is_apart: is_alone || circle.is_some() || seats.iter().all(is_apart),
-            nodes: nodes.unwrap_or_default(),
-            circle,
-        },
-        members: seats.iter().map(|seat| u32::from(seat.has_own_id)).sum(),
+    let mut team = Team {
+        name: name.unwrap_or_default(),
+        pods: seats.iter().map(|seat| seat.workload.pod_name(seat.ordinal)).collect(),
+        is_apart: is_alone || circle.is_some() || seats.iter().all(is_apart),
+        nodes: nodes.unwrap_or_default(),
+        circle,
+    };
+    if let Some(first) = first.filter(|first| seats.iter().all(|seat| seat.part == first.part)) {
+        team.confine(found.allowed_nodes(first.workload));
     }
+    Group { team, members: seats.iter().map(|seat| u32::from(seat.has_own_id)).sum() }
 }
 
 /// What keeps Pods of different groups on different nodes.

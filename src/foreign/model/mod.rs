@@ -2,8 +2,9 @@
 
 mod lineup;
 mod operator;
+mod setup;
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::say;
 use crate::early_return::only_if;
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -88,7 +89,7 @@ impl Manifests<'_> {
         })?;
         let workload = self.found.workload(part)?;
         let (replicas, store) = (replicas(workload, workload.count()), self.store(part, workload));
-        Some(Controllers { replicas, store, team: team(self.found, &[workload]) })
+        Some(Controllers { replicas, store, team: team(self.found, workload) })
     }
 
     fn store(&self, part: &Part, workload: &Workload) -> Known<Fact<PersistenceType>> {
@@ -134,10 +135,7 @@ impl Manifests<'_> {
             return Some(operator::brokers(workload, operated));
         }
         let image = part.container.as_ref().and_then(|container| container.image.as_ref());
-        let version = image.ok_or("its container has no image").and_then(|image| {
-            image.version().map(|version| image.with(version)).ok_or("the tag of its image names no version")
-        });
-        let version = version.map_err(Sentence::from);
+        let version = self.version(workload, image);
         let (config, large_group) = (self.config(part), self.found.large_group(workload));
         let members = if large_group.is_some() { Ok(vec![workload]) } else { self.found.group_of(workload) };
         let settings = settings(part, &config);
@@ -148,12 +146,18 @@ impl Manifests<'_> {
         let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
         let together = members.as_deref().map_or(0, count);
         let mode = settings.as_ref().map(|settings| mode(settings, together.max(largest(|group| group.members))));
-        let mode = mode.map_err(Clone::clone);
+        let mode = match (mode, &groups) {
+            // Brokers whose groups are unknown may have replicas.
+            (Ok(Mode::Standalone), Err(why)) | (Err(why), _) => Err(why.clone()),
+            (Ok(mode), _) => Ok(mode),
+        };
         Some(Brokers {
             label: workload.identity.to_string(),
             keys: version.clone().and_then(|version| keys(image.map(|image| &image.value), version.value)),
             acknowledged: mode.clone().and_then(|mode| {
                 let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
+                // A quorum depends on the size of the group.
+                groups.as_ref().map_err(Clone::clone)?;
                 acknowledged(&settings?, mode, largest(lineup::Group::size), is_v5)
             }),
             teams: own.iter().map(|group| group.team.clone()).collect(),
@@ -186,6 +190,14 @@ impl Manifests<'_> {
                 None => Exposure::Inside,
             },
         })
+    }
+
+    /// The tag of a private image may name no version. If `rmq` rendered the workload, a label has it.
+    fn version(&self, workload: &Workload, image: Option<&Fact<Image>>) -> Known<Fact<Version>> {
+        let image = image.ok_or("its container has no image")?;
+        let version =
+            image.version().or_else(|| self.found.rendered_version(workload).filter(|_| !image.is_official()));
+        Ok(image.with(version.ok_or("the tag of its image names no version")?))
     }
 
     fn config(&self, part: &Part) -> Known<Entries> {
@@ -254,26 +266,30 @@ fn mode(config: &Entries, count: u32) -> Mode {
     }
 }
 
-/// As with values, Pods that Kubernetes tries to keep apart are taken to be apart.
+/// Name servers and proxies count as apart if their anti-affinity is preferred; only a required one gives a `circle`.
 fn scattered(found: &Found, workload: &Workload) -> Team {
-    Team { is_apart: workload.avoids(workload), ..team(found, &[workload]) }
+    let mut team = team(found, workload);
+    team.circle = team.is_apart.then(|| workload.identity.key());
+    team.is_apart |= workload.avoids(workload) && !found.is_colocated(workload);
+    team.confine(found.allowed_nodes(workload));
+    team
 }
 
 /// Whether two Pods of a workload that may share a node do share one is for Kubernetes to choose.
-fn team(found: &Found, workloads: &[&Workload]) -> Team {
-    let pods =
-        |workload: &&Workload| (0..workload.pods()).map(|ordinal| workload.pod_name(ordinal)).collect::<Vec<_>>();
-    let places = workloads.iter().flat_map(|workload| (0..workload.pods()).map(move |ordinal| (workload, ordinal)));
-    let nodes: Option<Vec<String>> =
-        places.map(|(workload, ordinal)| found.node_of(workload, ordinal).map(str::to_owned)).collect();
-    let is_apart = |workload: &&Workload| workloads.iter().all(|other| workload.keeps_apart(other));
-    Team {
-        name: workloads.first().map(|workload| workload.identity.name.clone()).unwrap_or_default(),
-        pods: workloads.iter().flat_map(pods).collect(),
-        nodes: nodes.unwrap_or_default(),
-        is_apart: workloads.iter().all(is_apart),
+fn team(found: &Found, workload: &Workload) -> Team {
+    let nodes = (0..workload.pods()).map_while(|ordinal| found.node_of(workload, ordinal).map(str::to_owned));
+    let mut team = Team {
+        name: workload.identity.name.clone(),
+        pods: (0..workload.pods()).map(|ordinal| workload.pod_name(ordinal)).collect(),
+        nodes: nodes.collect(),
+        is_apart: workload.keeps_apart(workload),
         circle: None,
+    };
+    if team.nodes.len() < team.pods.len() {
+        team.nodes.clear();
     }
+    team.confine(found.allowed_nodes(workload));
+    team
 }
 
 /// `BrokerController`, `DefaultMessageStore` and `CommitLog` of 4.9.7 and 5.5.0: a synchronous master of 4 waits for one

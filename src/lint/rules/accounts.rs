@@ -6,7 +6,7 @@ use crate::cluster::model::Road;
 use crate::cluster::{Fact, Role, checks};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, say};
 use crate::early_return::only_if;
-use crate::foreign::ConfigText;
+use crate::foreign::{ConfigText, is_rendered};
 use crate::lint::code::{ACL_FILE_UNREADABLE, ACL_WITHOUT_EFFECT, CONFIG_NOT_READ, DEFAULT_LOGIN};
 use crate::lint::kind::{PASSWORD, is_accounts_file};
 use crate::lint::settings::is_open;
@@ -97,7 +97,11 @@ fn passwords(scene: &Scene<'_>, found: &mut Vec<Diagnostic>) {
         });
         values.any(|value| !value.trim_matches([' ', ':', '=', '"', '\'', '\r']).is_empty() && !is_open(value))
     };
-    let mounted = scene.found.config_maps.iter().flat_map(|map| &map.entries);
+    let mounted = scene.found.config_maps.iter().flat_map(|map| {
+        // In the `users.yml` that `rmq` renders, each `secretKey` is a reference to a Secret.
+        let has_references = scene.object(&map.place).is_some_and(is_rendered);
+        map.entries.iter().filter(move |file| !(has_references && file.key == "users.yml"))
+    });
     let alone = scene
         .unmounted
         .iter()

@@ -1,13 +1,18 @@
 //! Resources of the RocketMQ operator, as far as they tell. Stores, heaps and numbers are rules about values too.
 
+use std::collections::BTreeMap;
+
 use super::{Rule, Said, Scene, name_servers, versions};
+use crate::cluster::model::Road;
 use crate::cluster::{Role, checks};
 use crate::diagnostic::Diagnostic;
 use crate::foreign::Workload;
 use crate::lint::code::NAME_SERVER_ADDRESS;
+use crate::values::PersistenceType;
 use crate::yaml::Node;
 
-pub(super) const RULES: &[Rule] = &[Rule::Workload(moving), Rule::Workload(on_one_node), Rule::Workload(wrong_list)];
+pub(super) const RULES: &[Rule] =
+    &[Rule::Workload(moving), Rule::Workload(on_one_node), Rule::Workload(wrong_list), Rule::Scene(small_stores)];
 
 fn moving(_: &Scene<'_>, workload: &Workload, _: &Node) -> Said {
     versions::floating(workload.operated.as_ref()?.image.as_ref()?)
@@ -27,4 +32,20 @@ fn wrong_list(_: &Scene<'_>, workload: &Workload, object: &Node) -> Said {
     let (operated, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
     let (severity, message, help) = name_servers::malformed(operated.role, list.as_str()?)?;
     Some(Diagnostic::new(severity, NAME_SERVER_ADDRESS, message).at(list.location).help(help))
+}
+
+/// The operator builds broker.conf from the ConfigMap in `spec.volumes`. Without it, the size of commit log files is unknown.
+fn small_stores(scene: &Scene<'_>, found: &mut Vec<Diagnostic>) {
+    let mut files = BTreeMap::new();
+    for one in &scene.unmounted {
+        let file = one.files.iter().find(|file| file.role == Role::Broker);
+        files.extend(file.map(|file| ((&one.map.identity.namespace, one.map.identity.name.as_str()), file)));
+    }
+    found.extend(scene.found.workloads.iter().filter_map(|workload| {
+        workload.operated.as_ref().filter(|it| it.role == Role::Broker && it.store.value == PersistenceType::Claim)?;
+        let volumes = scene.object(&workload.place)?.get("spec")?.items("volumes");
+        let mut names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
+        let file = names.find_map(|name| files.get(&(&workload.identity.namespace, name)))?;
+        checks::small_store(Road::Manifests, workload.volumes.first()?.claim_size.as_ref()?, &file.entries)
+    }));
 }

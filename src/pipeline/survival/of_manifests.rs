@@ -80,26 +80,26 @@ spec:
 
 #[test]
 fn masters_of_their_own_take_the_messages_of_one_another() {
-    use Messages::Wait;
+    use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
     let one = |name, replicas, conf| Brokers { name, replicas, conf, ..BROKERS }.stream();
     let two = one("a", "1", Some("brokerName=a")) + &one("b", "1", Some("brokerName=b"));
     for (stream, loss, sending, messages, left) in [
-        (BROKERS.stream(), Loss::OneNode, GoesOn, Wait, &[(0, 1), (1, 1)][..]),
-        (BROKERS.stream(), Loss::TwoNodes, Stops, Wait, &[(0, 1)]),
-        (BROKERS.stream(), named(&["node1"]), GoesOn, Wait, &[(0, 1), (1, 1)]),
+        (BROKERS.stream(), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
+        (BROKERS.stream(), Loss::TwoNodes, Stops, Lost, &[(0, 1)]),
+        (BROKERS.stream(), named(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
         (BROKERS.stream(), named(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
-        (BROKERS.stream(), named(&["b-1", "node1"]), Stops, Wait, &[(0, 1)]),
-        (Brokers { replicas: "3", ..BROKERS }.stream(), Loss::TwoNodes, GoesOn, Wait, &[(0, 1), (1, 1)]),
-        (Brokers { is_apart: false, ..BROKERS }.stream(), Loss::OneNode, Stops, Wait, &[(0, 1)]),
-        (one("b", "2", Some("brokerRole=ASYNC_MASTER")), Loss::OneNode, GoesOn, Wait, &[(0, 1), (1, 1)]),
-        (two.clone(), Loss::OneNode, GoesOn, Wait, &[(0, 1), (1, 1)]),
-        (two, named(&["nobody-0"]), GoesOn, Wait, &[(0, 1), (1, 1)]),
-        (one("b", "1", None), Loss::OneNode, Stops, Wait, &[(0, 1)]),
+        (BROKERS.stream(), named(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
+        (Brokers { replicas: "3", ..BROKERS }.stream(), Loss::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (Brokers { is_apart: false, ..BROKERS }.stream(), Loss::OneNode, Stops, Lost, &[(0, 1)]),
+        (one("b", "2", Some("brokerRole=ASYNC_MASTER")), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two.clone(), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two, named(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (one("b", "1", None), Loss::OneNode, Stops, Lost, &[(0, 1)]),
         // A number in quotes is one; three brokers with one file are one broker three times.
-        (one("b", "'2'", None), Loss::OneNode, GoesOn, Wait, &[(0, 1), (1, 1)]),
-        (one("b", "'3'", Some("brokerName=a")), Loss::OneNode, Stops, Wait, &[(2, 3)]),
-        (one("b", "2", None), named(&["other-pod-0"]), GoesOn, Wait, &[(0, 1), (1, 1)]),
+        (one("b", "'2'", None), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (one("b", "'3'", Some("brokerName=a")), Loss::OneNode, Stops, Lost, &[(2, 3)]),
+        (one("b", "2", None), named(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
     ] {
         assert_eq!(without(&stream, &loss), Ok((sending, messages, left.to_vec())), "without {loss:?}: {stream}");
     }
@@ -172,7 +172,7 @@ fn the_operator_says_what_it_makes() {
 #[test]
 fn what_is_in_no_volume_is_lost() {
     let stored = Brokers { replicas: "1", ..BROKERS }.stream();
-    let lost = |stream: &str| without(stream, &Loss::OneNode).map(|(_, messages, _)| messages);
+    let lost = |stream: &str| without(stream, &named(&["b-0"])).map(|(_, messages, _)| messages);
     let away = stored.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
     assert_eq!(lost(&stored), Ok(Messages::Wait));
     assert_eq!(lost(&away), Ok(Messages::Lost));

@@ -49,11 +49,11 @@ fn help(root: Fields, fields: Fields, key: &str) -> Sentence {
         return say!("write `{}:`, and `{}:` indented below it", above, clip(below));
     }
     if let Some(near) = nearest(key, each(fields).map(|field| field.name)) {
-        return say!("did you mean `{}`?", near);
+        return Sentence::suggestion(near);
     }
     let meant = ELSEWHERE.iter().find(|(other, _)| other.eq_ignore_ascii_case(key));
     if let Some((_, own)) = meant.filter(|(_, own)| find(fields, own).is_some()) {
-        return say!("did you mean `{}`?", own);
+        return Sentence::suggestion(own);
     }
     let homes = homes(root, key);
     if !homes.is_empty() {

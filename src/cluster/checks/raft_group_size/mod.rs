@@ -21,16 +21,16 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
     let counts =
         model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));
     counts.filter_map(|count| controllers(model.road, count)).for_each(|found| diagnostics.push(found));
-    for brokers in model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger) && !has_more(brokers)) {
+    for brokers in model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger) && !may_have_more(brokers)) {
         if let Some(found) = brokers.replicas.as_ref().ok().and_then(|members| finding(model.road, members)) {
             diagnostics.push(found);
         }
     }
 }
 
-/// Manifests can hold one member of a group, and its list names the others.
-fn has_more(brokers: &Brokers) -> bool {
-    let config = brokers.config.as_deref().unwrap_or_default();
+/// Manifests can hold one member of a group, and its list names the others. An unknown config file may list any number.
+fn may_have_more(brokers: &Brokers) -> bool {
+    let Ok(config) = &brokers.config else { return true };
     let peers =
         config.iter().find(|entry| entry.key.value == "dLegerPeers").map(|entry| entry.value.split(';').count());
     let members = brokers.replicas.as_ref().map_or(1, |members| **members);

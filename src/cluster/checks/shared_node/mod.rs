@@ -28,7 +28,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                     "when that node dies, several copies of a message are gone at once"
                 })
                 .help(model.road.sentence(
-                    in_values(**anti_affinity, model.nodes.len() >= **replicas as usize),
+                    in_values(model.nodes.len() >= **replicas as usize),
                     "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` does it for you",
                 )),
         );
@@ -36,12 +36,10 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
 }
 
 /// Without a node for each, a member that must not share one would wait for ever.
-fn in_values(now: AntiAffinity, is_roomy: bool) -> &'static str {
-    match now {
-        _ if is_roomy => "set `broker.antiAffinity: required`",
-        AntiAffinity::None => {
-            "set `broker.antiAffinity: preferred`: members then share a node only where there is no other"
-        }
-        _ => "with a node for each member, set `broker.antiAffinity: required`",
+fn in_values(is_roomy: bool) -> &'static str {
+    if is_roomy {
+        "set `broker.antiAffinity: required`"
+    } else {
+        "with a node for each member, set `broker.antiAffinity: required`"
     }
 }

@@ -6,9 +6,10 @@
 
 use super::Check;
 use super::memory;
-use crate::cluster::ConfigEntry;
-use crate::cluster::model::Model;
-use crate::diagnostic::{Diagnostics, say};
+use crate::cluster::model::{Model, Road};
+use crate::cluster::{ConfigEntry, Fact};
+use crate::diagnostic::{Diagnostic, Diagnostics, say};
+use crate::early_return::only_if;
 
 pub(super) const CHECK: Check = Check::of_model(604, "store-too-small", run);
 
@@ -21,18 +22,26 @@ const FILE_SIZE: u64 = 1 << 30;
 
 fn run(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
-        let least = file_size(brokers.config.as_deref().unwrap_or_default()).saturating_mul(LEAST_FILES);
-        let Some(size) = brokers.claim_size.as_ref().filter(|size| ***size < least) else { continue };
-        let (size_in_words, least) = (memory::size(**size), memory::size(least.max(1 << 20)));
-        diagnostics.push(
-            size.warning(CHECK.code, say!("a broker fills a volume of {} and then takes no more messages", size_in_words))
-                .note("RocketMQ never deletes the file that it writes, which grows to 1 GiB, so a volume that is full stays full")
-                .help(model.road.sentence(
-                    say!("set `broker.persistence.size: {}` or more", least),
-                    say!("ask for {} or more; enlarge claims that exist first", least),
-                )),
-        );
+        // An unknown config file may set any file size.
+        if let (Ok(config), Some(size)) = (&brokers.config, &brokers.claim_size) {
+            diagnostics.extend(finding(model.road, size, config).into_iter().collect());
+        }
     }
+}
+
+/// Returns the finding for a PVC that is too small for the commit log files of this config.
+pub(crate) fn finding(road: Road, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
+    let least = file_size(config).saturating_mul(LEAST_FILES);
+    only_if(**size < least)?;
+    let (size_in_words, least) = (memory::size(**size), memory::size(least.max(1 << 20)));
+    Some(
+        size.warning(CHECK.code, say!("a broker fills a volume of {} and then takes no more messages", size_in_words))
+            .note("RocketMQ never deletes the file that it writes, which grows to 1 GiB, so a volume that is full stays full")
+            .help(road.sentence(
+                say!("set `broker.persistence.size: {}` or more", least),
+                say!("ask for {} or more; enlarge claims that exist first", least),
+            )),
+    )
 }
 
 fn file_size(config: &[ConfigEntry]) -> u64 {

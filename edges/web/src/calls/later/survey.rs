@@ -1,7 +1,7 @@
 //! `rmq addresses -o svg` and `rmq survives`, for manifests of anyone.
 
 use rmq::cluster::RequestedRelease;
-use rmq::cluster::model::Model;
+use rmq::cluster::survival::Setup;
 use rmq::diagnostic::Report;
 use rmq::map::{self, Look, Picture, Width};
 use rmq::pipeline;
@@ -31,15 +31,19 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     let survey = pipeline::survey(sources, &files);
     if let Some(survey) = survey.value {
         let picture = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
-        return Report::done(told(picture, &survey.model, look, request.without));
+        let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
+        let setup = pipeline::setup(sources, &inputs, &RequestedRelease::default()).value;
+        return Report::done(told(picture, setup.unwrap_or_else(|| survey.model.into()), look, request.without));
     }
     let linted = pipeline::lint(sources, &files);
     let Some(file) = files.first().filter(|_| linted.seen > 0) else { return Report::failed(survey.diagnostics) };
     // Values are a file, or a document in what `helm template` prints of our chart.
-    let values = pipeline::cluster_documents(sources, *file).into_iter().next().unwrap_or(Input::File(*file));
-    let Report { value, diagnostics } = pipeline::known(sources, &[values], &RequestedRelease::default());
+    let values = [pipeline::cluster_documents(sources, *file).into_iter().next().unwrap_or(Input::File(*file))];
+    let Report { value, diagnostics } = pipeline::known(sources, &values, &RequestedRelease::default());
     if let Some(cluster) = value {
-        return Report::done(told(Picture::of(&cluster, &diagnostics), &Model::from(&cluster), look, request.without));
+        let setup = pipeline::setup(sources, &values, &RequestedRelease::default()).value;
+        let setup = setup.unwrap_or_else(|| Setup::from(&cluster));
+        return Report::done(told(Picture::of(&cluster, &diagnostics), setup, look, request.without));
     }
     match Picture::of_config(sources.text(*file), &linted.findings) {
         Some(picture) => Report::done(Response::from(map::svg(&picture, look))),

@@ -1,7 +1,6 @@
 //! `rmq addresses -o svg`, and `rmq survives` for what is taken away on the map.
 
-use rmq::cluster::model::Model;
-use rmq::cluster::survival::{Loss, survive};
+use rmq::cluster::survival::{Loss, Setup};
 use rmq::diagnostic::Report;
 use rmq::map::{self, Look, Picture, Width};
 use rmq::output::survival;
@@ -52,11 +51,12 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     let picture = Picture::of(&cluster, &report.diagnostics);
     let picture = if request.examples { picture.of_examples() } else { picture };
     let look = Look { width: request.width, language: request.language, is_alone: false };
-    Report::done(told(picture, &Model::from(&cluster), look, request.without)).after(report.diagnostics)
+    Report::done(told(picture, Setup::from(&cluster), look, request.without)).after(report.diagnostics)
 }
 
 /// Draws a picture, and tells what comes of a loss.
-pub(crate) fn told(picture: Picture, model: &Model, look: Look, without: Vec<String>) -> Response {
+pub(crate) fn told(picture: Picture, setup: Setup, look: Look, without: Vec<String>) -> Response {
+    let model = setup.model();
     let label = |name: &String| picture.label(name, look.language).or_else(|| model.has(name).then(|| name.clone()));
     // What was taken away may be gone from the text since.
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
@@ -66,12 +66,12 @@ pub(crate) fn told(picture: Picture, model: &Model, look: Look, without: Vec<Str
     } else {
         [Loss::Named(without.clone()), Loss::Named(labels)]
     };
-    let outcome = survive(model, &loss);
-    let picture = if without.is_empty() { picture } else { picture.without(&without, model, outcome.as_ref().ok()) };
+    let assessment = setup.with_nodes(&without).assess(&loss);
+    let picture = if without.is_empty() { picture } else { picture.after(&without, assessment.as_ref().ok()) };
     Response {
         svg: map::svg(&picture, look),
-        is_survived: outcome.as_ref().ok().map(rmq::cluster::survival::Outcome::is_survived),
-        outcome: outcome.map_or_else(|why| why, |outcome| survival::text(&said, &outcome, look.language)),
+        is_survived: assessment.as_ref().ok().map(|assessment| assessment.outcome().is_survived()),
+        outcome: assessment.map_or_else(String::from, |one| survival::report(&[(&said, &one)], look.language)),
         without,
     }
 }

@@ -1,0 +1,75 @@
+//! The failover pauses of docs/modes.md, and the configuration in which they were measured.
+
+use crate::cluster::ConfigEntry;
+use crate::cluster::model::{Brokers, Model, Road};
+use crate::rocketmq::Version;
+use crate::values::Mode;
+
+/// The longest measured pause after a node lost its power or its network, rounded up.
+pub(super) const OF_NODE: u32 = 20;
+
+/// The longest measured pause after a process crashed or was stopped, rounded up.
+pub(super) const OF_POD: u32 = 15;
+
+/// What makes a failover short; the times are milliseconds.
+///
+/// A replica counts as complete at its next report, and learns of a new master at the latest when it registers again: of
+/// both RocketMQ's defaults (5 s and 30 s) are felt as time in which nobody can send. The others count when a node vanishes
+/// without a word. They say how soon a replica is given up, on which every message waits, how soon the next controller is
+/// found, and how long a broker waits for a name server that is gone, with its role undecided. A replica that vanished counts
+/// as complete until its connection is given up: a master with nothing to send takes it for one that has everything.
+///
+/// A silent master is given up after 10 s, as RocketMQ has it, and no sooner: if it lives, it goes on for a while beside the
+/// one that is elected, and what it takes then is lost.
+pub(crate) const FAILOVER_TIMERS: [(&str, &str); 7] = [
+    ("checkSyncStateSetPeriod", "1000"),
+    ("haHousekeepingInterval", "5000"),
+    ("haMaxTimeSlaveNotCatchup", "5000"),
+    ("haSendHeartbeatInterval", "500"),
+    ("registerBrokerTimeoutMills", "3000"),
+    ("registerNameServerPeriod", "10000"),
+    ("syncControllerMetadataPeriod", "2000"),
+];
+
+/// Timers that also affect failover, and had RocketMQ's defaults during the measurement.
+const DEFAULT_TIMERS: [&str; 5] = [
+    "brokerHeartbeatInterval",
+    "brokerNotActiveTimeoutMillis",
+    "controllerHeartBeatTimeoutMills",
+    "sendHeartbeatTimeoutMillis",
+    "syncBrokerMetadataPeriod",
+];
+
+/// Returns the median that belongs to a longest pause.
+pub(super) fn median(longest: u32) -> Option<u32> {
+    match longest {
+        OF_NODE => Some(6),
+        OF_POD => Some(2),
+        _ => None,
+    }
+}
+
+/// Returns true for the measured topology: RocketMQ 5.5 with three brokers per group and three separate controllers.
+///
+/// The measurement also had the coordinator, which a [`Model`] does not describe.
+pub(super) fn is_measured(model: &Model) -> bool {
+    let [controllers] = model.controllers.as_slice() else { return false };
+    let is_embedded = model.registries.iter().any(|team| team.name == controllers.team.name);
+    let is_as_measured = |brokers: &Brokers| {
+        let versions = Version::new(5, 5, 0)..Version::new(5, 6, 0);
+        brokers.is_in(Mode::Controller)
+            && brokers.version.as_ref().is_ok_and(|version| versions.contains(&version.value))
+            && brokers.teams.iter().all(|team| team.pods.len() == 3)
+            && brokers.config.as_ref().is_ok_and(|config| has_measured_timers(config, model.road))
+    };
+    controllers.team.pods.len() == 3 && !is_embedded && model.brokers.iter().all(is_as_measured)
+}
+
+/// Values list only the keys that the user overrides; manifests list every key.
+fn has_measured_timers(config: &[ConfigEntry], road: Road) -> bool {
+    let is_unchanged = |(key, value): &(&str, &str)| {
+        let mut entries = config.iter().filter(|entry| entry.key.value == *key).peekable();
+        (road == Road::Values || entries.peek().is_some()) && entries.all(|entry| entry.value.trim() == *value)
+    };
+    FAILOVER_TIMERS.iter().all(is_unchanged) && !config.iter().any(|entry| DEFAULT_TIMERS.contains(&entry.key.as_str()))
+}

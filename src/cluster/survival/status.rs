@@ -1,0 +1,34 @@
+//! The live state of a cluster, as `kubectl get -o yaml` reports it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The state before a failure; empty for values and for manifests without a status.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Status {
+    /// The node of each scheduled Pod.
+    pub(crate) placement: BTreeMap<String, String>,
+    /// The Pods that are not ready, or run on a node that is not ready.
+    pub(crate) unready: BTreeSet<String>,
+    pub(crate) shortfalls: Vec<Shortfall>,
+    /// The Node objects of the input.
+    pub(crate) nodes: Vec<NodeStatus>,
+}
+
+/// Unready Pods that the status of a workload counts but does not name.
+#[derive(Clone, Debug)]
+pub(crate) struct Shortfall {
+    pub(crate) workload: String,
+    /// The Pods that may be the unready ones.
+    pub(crate) candidates: Vec<String>,
+    pub(crate) count: usize,
+}
+
+/// A Node object.
+#[derive(Clone, Debug)]
+pub(crate) struct NodeStatus {
+    pub(crate) name: String,
+    /// Its zone and its region.
+    pub(crate) domains: Vec<String>,
+    pub(crate) is_cordoned: bool,
+    pub(crate) is_ready: bool,
+}

@@ -1,0 +1,30 @@
+//! Rendered objects as input for the code that reads manifests.
+
+use crate::render::Rendered;
+use crate::source::{Location, SourceId, Sources};
+
+/// Rendered objects in one multi-document YAML file. Its locations are not valid in the sources of the values.
+pub(super) struct Stream {
+    pub(super) sources: Sources,
+    pub(super) file: SourceId,
+    /// The offset at which each object ends.
+    ends: Vec<usize>,
+}
+
+impl Stream {
+    pub(super) fn new(objects: &[Rendered]) -> Self {
+        let (mut text, mut ends) = (String::new(), Vec::new());
+        for object in objects {
+            text.extend(["---\n", &object.text]);
+            ends.push(text.len());
+        }
+        let mut sources = Sources::new();
+        let file = sources.add("", text);
+        Self { sources, file, ends }
+    }
+
+    /// Returns the index of the object at a location.
+    pub(super) fn object_at(&self, location: Location) -> usize {
+        self.ends.partition_point(|end| *end <= location.span.range().start)
+    }
+}

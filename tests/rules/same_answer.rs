@@ -1,0 +1,196 @@
+//! Values and the manifests rendered from them get the same answer from `lint` and `survives`.
+
+use std::collections::BTreeSet;
+
+use rmq::cluster::RequestedRelease;
+use rmq::cluster::checks::{self, Rule};
+use rmq::cluster::survival::{Assessment, Loss, Setup};
+use rmq::diagnostic::Severity;
+use rmq::output::manifest;
+use rmq::pipeline;
+use rmq::source::Sources;
+use rmq::values::Input;
+use rmq::yaml::write;
+
+use crate::call::{read, render, values_files};
+use crate::flips::mutations;
+
+/// Values that change how a cluster fails, or that only rules about manifests examine.
+const CASES: &[&str] = &[
+    "broker: {config: {transientStorePoolEnable: true}}",
+    "{version: 5.3.3, mode: standalone, broker: {config: {aclEnable: true}}}",
+    "broker: {configUnchecked: {flushDiskType: SYNC_FLUSH, noSuchKey: 1}, antiAffinity: none}",
+    "broker: {config: {haHousekeepingInterval: 60000}}",
+    "broker: {coordinator: {election: false}}",
+    "broker: {nodeSelector: {kubernetes.io/hostname: node1}}",
+    "namesrv: {nodeSelector: {kubernetes.io/hostname: node1}}",
+    "controller: {nodeSelector: {kubernetes.io/hostname: node1}}",
+    "proxy: {enabled: true, nodeSelector: {kubernetes.io/hostname: node1}}",
+    "{controller: {placement: namesrv}, broker: {antiAffinity: preferred}}",
+    "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}",
+    "{version: 5.3.3, acceptKnownDataLoss: true}",
+    "{acceptKnownDataLoss: true, broker: {persistence: {type: emptyDir}}}",
+    "{mode: replicated, image: {repository: example/mq, tag: build-7}}",
+    "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true, image: {repository: example/mq, tag: build-7}}",
+];
+
+/// Strategic patches of the StatefulSets of a component.
+const PATCHES: &[(&str, &str)] = &[
+    ("broker", "{template: {spec: {affinity: null}}}"),
+    ("broker", "{template: {spec: {nodeName: node1}}}"),
+    ("broker", "{replicas: 2}"),
+    ("broker", "{template: {spec: {terminationGracePeriodSeconds: 1}}}"),
+    ("broker", "{template: {spec: {containers: [{name: broker, image: 'apache/rocketmq:5.3.3'}]}}}"),
+    ("broker", "{template: {spec: {containers: [{name: broker, resources: {limits: {memory: 256Mi}}}]}}}"),
+    ("namesrv", "{template: {spec: {affinity: null}}}"),
+    ("namesrv", "{replicas: 1}"),
+    ("namesrv", "{replicas: 3}"),
+];
+
+/// Returns values that render, each with its manifests. Of the mutations, it takes every `step`th.
+fn inputs(step: usize) -> Vec<(String, String)> {
+    let example = |name: &str| read(&format!("examples/{name}"));
+    let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
+    all.extend(CASES.iter().map(|case| (*case).to_owned()));
+    for base in ["minimal.yaml", "laptop.yaml", "replicated.yaml"] {
+        all.extend(PATCHES.iter().map(|(component, spec)| {
+            let target = format!("{{kind: StatefulSet, component: {component}}}");
+            format!("{}\npatches: [{{target: {target}, strategic: {{spec: {spec}}}}}]\n", example(base))
+        }));
+    }
+    let manifests =
+        |values: &String| Some(manifest::yaml(&render("values.yaml", values, None, &[]).manifests?.objects));
+    let mut all: Vec<_> =
+        all.iter().map(|values| (values.clone(), manifests(values).unwrap_or_else(|| panic!("{values}")))).collect();
+    let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set)| merged(&base, &set));
+    all.extend(mutated.filter_map(|values| Some((values.clone(), manifests(&values)?))));
+    assert!(all.len() > 50 + 200 / step, "{}", all.len());
+    all
+}
+
+/// Returns values with a `--set-json` expression applied: `lint` reads only files.
+fn merged(base: &str, set: &str) -> Option<String> {
+    let mut sources = Sources::new();
+    let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set))];
+    Some(write::document(&rmq::values::load(&sources, &inputs).value?.tree))
+}
+
+fn lint(text: &str) -> BTreeSet<(u16, Severity)> {
+    let mut sources = Sources::new();
+    let file = sources.add("input.yaml", text);
+    let findings = pipeline::lint(&sources, &[file]).findings;
+    for place in findings.iter().filter_map(|finding| finding.location) {
+        assert!(sources.slice(place).is_some(), "a finding points outside of {text}");
+    }
+    findings.iter().map(|finding| (finding.code.number, finding.severity)).collect()
+}
+
+/// Returns true for a finding that needs more than manifests tell.
+fn needs_values(code: u16) -> bool {
+    let is_of_model = |check: &&checks::Check| check.code.number == code && matches!(check.rule, Rule::Model(_));
+    // RMQ402 needs the address of each broker, RMQ405 also warns of untested versions, RMQ501 and RMQ502 need `external`.
+    !checks::ALL.iter().any(is_of_model) || [402, 405, 501, 502].contains(&code)
+}
+
+fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
+    let (of_values, of_manifests) = (lint(values), lint(manifests));
+    let has = |all: &BTreeSet<(u16, Severity)>, code, least| all.iter().any(|one| one.0 == code && one.1 >= least);
+    let missing = of_manifests.iter().filter(|(code, level)| !has(&of_values, *code, *level.min(&Severity::Warning)));
+    let surplus =
+        of_values.iter().filter(|(code, _)| !has(&of_manifests, *code, Severity::Info) && !needs_values(*code));
+    let errors = of_values.iter().filter(|(_, severity)| *severity == Severity::Error);
+    let missing = missing.map(|finding| format!("only the manifests have {finding:?}"));
+    let surplus = surplus.map(|finding| format!("only the values have {finding:?}"));
+    missing.chain(surplus).chain(errors.map(|finding| format!("the values render, but have {finding:?}"))).collect()
+}
+
+fn setup(text: &str) -> Setup {
+    let mut sources = Sources::new();
+    let input = Input::File(sources.add("input.yaml", text));
+    pipeline::setup(&sources, &[input], &RequestedRelease::default()).value.unwrap_or_else(|| panic!("{text}"))
+}
+
+fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
+    let mut sources = Sources::new();
+    let input = Input::File(sources.add("values.yaml", values));
+    let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
+    let (of_values, mut others) = (setup(values), vec![]);
+    // Only values list the nodes: which of them clients dial, and whether there is one for each broker.
+    let model = of_values.model();
+    let has_entrance = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
+    if !has_entrance && !(1..*cluster.brokers.replicas as usize).contains(&model.nodes.len()) {
+        others.push(("manifests", setup(manifests)));
+    }
+    // The page reads values without rendering them, and says that it leaves out patches.
+    if cluster.patches.is_empty() {
+        others.push(("page", Setup::from(&cluster)));
+    }
+    let master = model.brokers[0].teams[0].pods[0].clone();
+    let mut differences = Vec::new();
+    for loss in [Loss::OneNode, Loss::TwoNodes, Loss::Named(vec![master]), Loss::Named(vec!["node1".to_owned()])] {
+        let answer =
+            |setup: &Setup| setup.assess(&loss).map(|one: Assessment| (one.outcome().clone(), one.is_pause_measured()));
+        let expected = answer(&of_values);
+        differences.extend(expected.as_ref().err().map(|why| format!("{loss:?} is unknown: {why}")));
+        for (name, found) in others.iter().map(|(name, other)| (name, answer(other))) {
+            differences.extend((found != expected).then(|| format!("{loss:?}: {expected:?}, but {name}: {found:?}")));
+        }
+    }
+    differences
+}
+
+#[test]
+fn values_and_their_manifests_get_the_same_answer() {
+    assert_same_answers(11);
+}
+
+#[test]
+#[ignore = "takes minutes: cargo test --test rules -- --ignored"]
+fn every_mutation_and_its_manifests_get_the_same_answer() {
+    assert_same_answers(1);
+}
+
+fn assert_same_answers(step: usize) {
+    let mut failures = Vec::new();
+    for (values, manifests) in inputs(step) {
+        let differences = [lint_differences(&values, &manifests), survival_differences(&values, &manifests)].concat();
+        failures.extend((!differences.is_empty()).then(|| format!("{values}\n=> {}\n", differences.join("\n=> "))));
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn references_to_secrets_are_not_passwords() {
+    assert_eq!(lint(&read("examples/accounts.yaml")), BTreeSet::new());
+}
+
+#[test]
+fn a_finding_of_the_manifests_is_a_warning_at_the_value_that_causes_it() {
+    let patch = "patches:\n- target: {component: console}\n  merge: {metadata: {labels: {team: mq}}}\n- target: {kind: StatefulSet, component: namesrv}\n  merge: {spec: {replicas: 1}}";
+    for (values, code, line, path) in [
+        (
+            "mode: standalone\nversion: 5.3.3\nbroker:\n  config:\n    aclEnable: true",
+            703,
+            5,
+            "broker.config.aclEnable",
+        ),
+        (
+            "broker:\n  groups: 3\n  config:\n    transientStorePoolEnable: true",
+            306,
+            4,
+            "broker.config.transientStorePoolEnable",
+        ),
+        ("image:\n  pullPolicy: Always\n  tag: latest", 331, 3, "image"),
+        (patch, 201, 4, "patches[1]"),
+    ] {
+        let mut sources = Sources::new();
+        let file = sources.add("values.yaml", values);
+        let findings = pipeline::lint(&sources, &[file]).findings;
+        let own = findings.iter().filter(|finding| finding.code.number == code).map(|finding| {
+            let line = sources.get(file).unwrap().position(finding.location.unwrap().span.start).line;
+            (finding.severity, line, finding.path.clone().unwrap())
+        });
+        assert_eq!(own.collect::<Vec<_>>(), [(Severity::Warning, line, path.to_owned())], "{values}");
+        assert!(render("values.yaml", values, None, &[]).diagnostics.iter().all(|one| one.code.number != code));
+    }
+}
