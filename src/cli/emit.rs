@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, chinese, code, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, chinese, code, say};
 use crate::documents;
 use crate::output::text::{Colour, Context};
 use crate::output::{MessageFormat, concise, github, json, sarif, text};
@@ -79,6 +79,14 @@ impl Session {
     pub(crate) fn hint(&self, hint: &str) {
         if !self.quiet {
             io::write_stderr(&language::lines(hint));
+        }
+    }
+
+    /// Prints a line that sums up the result, unless hints are unwanted or a program reads stderr.
+    pub(crate) fn summary(&self, summary: &Sentence) {
+        if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
+            let translated = (language::TONGUE.sentence)(summary);
+            io::write_stderr(&format!("{}\n", translated.as_deref().unwrap_or(summary)));
         }
     }
 

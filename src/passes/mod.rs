@@ -12,6 +12,7 @@ mod config_keys;
 mod disruption_budget;
 mod graceful_stop;
 mod images;
+mod pinning;
 mod placement;
 mod plan;
 mod pod;

@@ -3,7 +3,7 @@
 use super::selector::selector;
 use super::strategy::{First, stop_first};
 use super::subject::Subject;
-use super::{Context, Extent, Pass, Steps};
+use super::{Context, Extent, Pass, Steps, pinning};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
 use crate::documents::Object;
@@ -31,6 +31,9 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         Ok(missing) if missing.is_empty() => {}
         Ok(_) if gives_way(context, subject.workload) => steps.leave(CHOSEN),
         Ok(missing) => {
+            if let Some(why) = pinning::conflict(context.found, &subject, is_requested(context)) {
+                return steps.leave(why);
+            }
             if let Err(why) = give_way(object, subject.workload, steps) {
                 return steps.leave(why);
             }
@@ -51,7 +54,12 @@ const CHOSEN: &str = "its chart brings a disruption budget, so somebody has thou
 
 /// A rule that nobody asked for can leave Pods without a node: on one node, all but one.
 fn gives_way(context: &Context<'_>, workload: &Workload) -> bool {
-    !context.config.passes.iter().any(|name| name == PASS.name) && context.found.has_budget(workload)
+    !is_requested(context) && context.found.has_budget(workload)
+}
+
+/// Returns true if the configuration lists this pass by name.
+fn is_requested(context: &Context<'_>) -> bool {
+    context.config.passes.iter().any(|name| name == PASS.name)
 }
 
 /// Returns the selectors whose Pods no rule keeps apart from these.

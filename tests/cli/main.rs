@@ -15,6 +15,7 @@ mod coredns_merge;
 mod encoding;
 mod faults;
 mod folder;
+mod harden;
 mod helm;
 mod hosts;
 mod images;

@@ -1,6 +1,6 @@
 //! `placement`.
 
-use crate::run::{Case, Want, check, indented};
+use crate::run::{Case, Want, check, harden, indented, pass};
 
 /// A StatefulSet of brokers with a broker.conf of these lines.
 fn brokers(name: &str, replicas: u32, labels: &str, conf: &str, spec: &str) -> String {
@@ -41,9 +41,9 @@ spec:
       - name: config
         configMap:
           name: {name}
-      - name: store
-        persistentVolumeClaim:
-          claimName: {name}
+  volumeClaimTemplates:
+  - metadata:
+      name: store
 "
     )
 }
@@ -203,10 +203,10 @@ fn what_is_not_known_to_be_a_group_is_left_alone() {
 #[test]
 fn a_group_of_several_stateful_sets_is_kept_apart_from_all_of_them() {
     let stream = brokers("a", 1, "{app: a}", GROUP, "") + &brokers("b", 1, "{app: b}", GROUP, "");
-    let done = crate::run::pass("placement", &stream).text;
+    let done = pass("placement", &stream).text;
     assert_eq!(done.matches("topologyKey").count(), 4, "{done}");
     let shared = brokers("a", 1, "{app: x}", GROUP, "") + &brokers("b", 1, "{app: x}", GROUP, "");
-    let done = crate::run::pass("placement", &shared).text;
+    let done = pass("placement", &shared).text;
     assert_eq!(done.matches("topologyKey").count(), 2, "{done}");
 }
 
@@ -216,9 +216,9 @@ fn a_raft_group_whose_file_a_script_completes_is_known_by_its_peers() {
     let script = "[sh, -c, 'sh /etc/rocketmq/start.sh; exec ./mqbroker -c /tmp/broker.conf']";
     let stream = brokers("b", 3, "{app: b}", conf, "");
     let stream = stream.replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", script);
-    let done = crate::run::pass("placement", &stream);
+    let done = pass("placement", &stream);
     assert!(done.text.contains("topologyKey"), "{}", done.report);
-    let done = crate::run::pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
+    let done = pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
     assert!(done.report.contains("is not known"), "{}", done.report);
 }
 
@@ -229,15 +229,61 @@ fn a_group_in_many_workloads_gets_one_rule_for_all_of_them() {
         brokers(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
     };
     let all = |labels: &str| (0..21).map(|number| member(number, labels)).collect::<String>();
-    let shared = crate::run::pass("placement", &all("{part: broker, set: b#}"));
+    let shared = pass("placement", &all("{part: broker, set: b#}"));
     assert_eq!(shared.text.matches("topologyKey").count(), 21, "{}", shared.report);
     assert_eq!(shared.text.matches("part: broker\n").count(), 21, "one label for all: {}", shared.text);
-    assert_eq!(crate::run::pass("placement", &shared.text).text, shared.text);
+    assert_eq!(pass("placement", &shared.text).text, shared.text);
 
     let stranger = brokers("x", 1, "{part: broker, set: x}", &GROUP.replace("=g", "=h"), "");
     for stream in [all("{set: b#}"), all("{part: broker, set: b#}") + &stranger] {
-        let done = crate::run::pass("placement", &stream);
+        let done = pass("placement", &stream);
         assert!(!done.text.contains("topologyKey"), "{}", done.text);
         assert!(done.report.contains("its group has members in 21 workloads"), "{}", done.report);
+    }
+}
+
+#[test]
+fn pods_that_must_share_a_node_get_no_anti_affinity() {
+    let with = |spec: &str| brokers("b", 2, "{app: b}", GROUP, &format!("\n      {spec}"));
+    let affinity = |kind: &str, rule: &str| {
+        with(&format!("affinity: {{{kind}: {{requiredDuringSchedulingIgnoredDuringExecution: {rule}}}}}"))
+    };
+    let nodes = |list: &str, key: &str, names: &str| {
+        affinity(
+            "nodeAffinity",
+            &format!("{{nodeSelectorTerms: [{{{list}: [{{key: {key}, operator: In, values: [{names}]}}]}}]}}"),
+        )
+    };
+    let volume = |ordinal: u32, node: &str| {
+        format!(
+            "---\napiVersion: v1\nkind: PersistentVolume\nmetadata: {{name: pv{ordinal}}}\nspec:\n  \
+             claimRef: {{namespace: mq, name: store-b-{ordinal}}}\n  nodeAffinity: {{required: {{nodeSelectorTerms: \
+             [{{matchExpressions: [{{key: kubernetes.io/hostname, operator: In, values: [{node}]}}]}}]}}}}\n"
+        )
+    };
+    let member = |name: &str| brokers(name, 1, &format!("{{app: {name}}}"), GROUP, "\n      nodeName: n1");
+    let free = brokers("b", 2, "{app: b}", GROUP, "");
+    let shared = free.replace(
+        "      volumes:\n",
+        "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
+    );
+    let pinned = "pinned to the node `n1`";
+    let left = [
+        ("nodeSelector", with("nodeSelector: {kubernetes.io/hostname: n1}"), pinned),
+        ("nodeName", with("nodeName: n1"), pinned),
+        ("node affinity", nodes("matchExpressions", "kubernetes.io/hostname", "n1"), pinned),
+        ("node affinity by field", nodes("matchFields", "metadata.name", "n1"), "leave one Pending"),
+        ("local volumes", free.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
+        ("two workloads", member("a") + &member("b"), pinned),
+    ];
+    check("placement", left.map(|(name, stream, why)| Case { name, stream, want: Want::Left(why) }).into());
+    let colocated = affinity("podAffinity", "[{topologyKey: kubernetes.io/hostname}]");
+    for (stream, why) in [(shared, "share the PVC `logs`"), (colocated, "Pod affinity")] {
+        let hardened = harden(&stream);
+        assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(why), "{}", hardened.report);
+        assert!(pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
+    }
+    for stream in [with("nodeSelector: {pool: mq}"), free + &volume(0, "n1") + &volume(1, "n2")] {
+        assert!(pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

@@ -56,10 +56,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Ok(read) => read,
         Err(found) => return fail(matches, session, found),
     };
-    if let Some(done) = pass_by(matches, session, file, &bytes) {
+    if let Some((done, is_hardening)) = pass_by(matches, session, file, &bytes) {
         write_report(matches, session, &done)?;
-        session.take(done)?;
-        return io::write_stdout_bytes(&bytes);
+        let done = session.take(done)?;
+        io::write_stdout_bytes(&bytes)?;
+        if is_hardening {
+            print_summary(matches, session, &done);
+        }
+        return Ok(());
     }
     // An error message in the place of manifests is shown, whatever the encoding of its system.
     let is_message = documents::is_without_objects(&documents::searchable(&bytes));
@@ -69,7 +73,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Err(found) => return fail(matches, session, found),
     };
     let stream = session.sources.add(name, text);
-    let done = post_render(matches, session, stream, file);
+    let (done, is_hardening) = post_render(matches, session, stream, file);
     write_report(matches, session, &done)?;
     if !done.diagnostics.is_empty() {
         session.inputs = pipeline::cluster_documents(&session.sources, stream);
@@ -78,11 +82,30 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let done = match (session.take(done), list) {
         (done, Some(list)) => {
             io::write_stdout_as(encoding, [list.as_str()])?;
-            return done.map(drop);
+            done?
         }
-        (done, None) => done?,
+        (done, None) => {
+            let done = done?;
+            io::write_stdout_as(encoding, done.texts(session.sources.text(stream)))?;
+            done
+        }
     };
-    io::write_stdout_as(encoding, done.texts(session.sources.text(stream)))
+    if is_hardening {
+        print_summary(matches, session, &done);
+    }
+    Ok(())
+}
+
+/// Prints how many workloads were hardened, unless the report itself goes to stderr.
+fn print_summary(matches: &ArgMatches, session: &Session, done: &PostRendered) {
+    let path = report_path(matches);
+    if !path.as_deref().is_some_and(inputs::is_stdin) {
+        session.summary(&report::summary::hardening(done, path.as_deref().map(Path::to_string_lossy).as_deref()));
+    }
+}
+
+fn report_path(matches: &ArgMatches) -> Option<PathBuf> {
+    matches.get_one::<PathBuf>("report").cloned().or_else(|| io::variable(io::REPORT).map(PathBuf::from))
 }
 
 /// Reads the configuration, if there is one, and the stream with its name.
@@ -102,13 +125,14 @@ fn fail(matches: &ArgMatches, session: &Session, found: Diagnostics) -> Result<(
     Err(found)
 }
 
-/// Returns the result for a stream that is not even read as text.
-fn pass_by(matches: &ArgMatches, session: &Session, file: Option<SourceId>, bytes: &[u8]) -> Option<Done> {
+/// Returns the result for a stream that is not even read as text, and whether hardening is on.
+fn pass_by(matches: &ArgMatches, session: &Session, file: Option<SourceId>, bytes: &[u8]) -> Option<(Done, bool)> {
     let config = match file {
         Some(file) => passes::config::load(&session.sources, file).value?,
         None => Config::default(),
     };
-    pipeline::pass_by(bytes, &with_flags(config, matches))
+    let config = with_flags(config, matches);
+    Some((pipeline::pass_by(bytes, &config)?, config.harden))
 }
 
 fn with_flags(config: Config, matches: &ArgMatches) -> Config {
@@ -119,20 +143,21 @@ fn with_flags(config: Config, matches: &ArgMatches) -> Config {
     }
 }
 
-fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> Done {
+/// Returns the result, and whether hardening is on.
+fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> (Done, bool) {
     let release = RequestedRelease {
         name: None,
         namespace: text(matches, "namespace").map(str::to_owned),
         helm_namespace: session.caller.helm_namespace.clone(),
     };
-    pipeline::post_render_config(&session.sources, stream, file)
-        .and_then(|config| pipeline::post_render(&session.sources, stream, &with_flags(config, matches), &release))
+    let config = pipeline::post_render_config(&session.sources, stream, file).map(|config| with_flags(config, matches));
+    let is_hardening = config.value.as_ref().is_some_and(|config| config.harden);
+    (config.and_then(|config| pipeline::post_render(&session.sources, stream, &config, &release)), is_hardening)
 }
 
 /// Writes the report before anything else: when it cannot be written, nothing is.
 fn write_report(matches: &ArgMatches, session: &Session, done: &Done) -> Result<(), Diagnostics> {
-    let named = matches.get_one::<PathBuf>("report").cloned().or_else(|| io::variable(io::REPORT).map(PathBuf::from));
-    let Some(path) = named else { return Ok(()) };
+    let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match text(matches, "report-format") {
         Some("json") => report::json(&session.sources, done),
         _ => report::text_in(&session.sources, done, language::TONGUE),

@@ -3,6 +3,8 @@
 //! Helm 4 drops whatever a post-renderer says on stderr, so the findings are here as well.
 
 mod parts;
+#[cfg(feature = "cli")]
+pub(crate) mod summary;
 
 use std::fmt::Write;
 

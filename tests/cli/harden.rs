@@ -1,0 +1,52 @@
+//! The summary line of `post-render --harden`.
+
+use crate::call::rmq;
+
+/// Name servers that are pinned to one node, and a broker that is not restarted because it has no volume.
+const STREAM: &str = "apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: namesrv}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: namesrv}}
+  template:
+    metadata: {labels: {app: namesrv}}
+    spec:
+      nodeName: node1
+      containers: [{name: namesrv, image: 'apache/rocketmq:5.3.1', command: [sh, mqnamesrv]}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: broker}
+spec:
+  containers: [{name: broker, image: 'apache/rocketmq:5.3.1', command: [sh, mqbroker]}]
+";
+
+fn stderr(words: &[&str], stream: &str) -> String {
+    rmq(["post-render"].iter().chain(words)).stdin(stream).run().stderr
+}
+
+#[test]
+fn one_line_counts_changed_and_skipped_workloads() {
+    let want =
+        "--harden: RocketMQ workloads changed: 1 (1 with skipped passes), skipped: 1; add `--report -` for details\n";
+    assert!(stderr(&["--harden"], STREAM).ends_with(want), "{}", stderr(&["--harden"], STREAM));
+    let other = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n";
+    assert!(stderr(&["--harden"], other).contains("changed: 0 (0 with skipped passes), skipped: 0"));
+    let chinese = rmq(["post-render", "--harden"]).env("LC_ALL", "zh_CN.UTF-8").stdin(STREAM).run().stderr;
+    assert!(chinese.contains("已修改 1 个 RocketMQ 工作负载"), "{chinese}");
+}
+
+#[test]
+fn the_line_is_left_out_when_it_would_disturb() {
+    let calls: [&[&str]; 5] = [
+        &[],
+        &["--harden", "-q"],
+        &["--harden", "--message-format", "json"],
+        &["--harden", "--message-format", "sarif"],
+        &["--harden", "--report", "-", "--report-format", "json"],
+    ];
+    for words in calls {
+        assert!(!stderr(words, STREAM).contains("workloads changed"), "{words:?}");
+    }
+}
