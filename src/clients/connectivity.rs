@@ -20,8 +20,16 @@ pub struct Connectivity {
     pub access: Access,
     /// In the order of [`POSITIONS`].
     pub(super) obstacles: [Obstacles; 4],
-    /// Warnings about what a client program needs and the input does not show.
-    pub(super) assumptions: Diagnostics,
+    pub(super) assumptions: Assumptions,
+}
+
+/// Warnings about what a client program needs and the input does not show.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Assumptions {
+    /// The namespace and the cluster domain, which only clients in the Kubernetes cluster use.
+    pub(super) dns: Diagnostics,
+    /// ACL and TLS.
+    pub(super) security: Diagnostics,
 }
 
 /// Whether a client at one position can connect, and what it needs.

@@ -39,9 +39,16 @@ pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
 ///
 /// # Errors
 ///
-/// RMQ029 as [`records`]; RMQ030 when the values give a node by name.
+/// RMQ029 as [`records`]; RMQ030 when the values give a node by name, or manifests lack its address.
 pub fn addressed(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
     let found = records(cluster)?;
+    let is_unknown =
+        |endpoint: &Endpoint| endpoint.outside.as_ref().is_some_and(|one| one.name.is_some() && one.is_placeholder());
+    if let Some(endpoint) = cluster.endpoints.iter().find(|endpoint| is_unknown(endpoint)) {
+        let message = say!("the input does not contain the external IP address of `{}`", endpoint.pod);
+        let help = "pass the values, which list the addresses of nodes and load balancers";
+        return Err(Diagnostic::error(code::NODE_WITHOUT_ADDRESS, message).help(help).into());
+    }
     let named: Diagnostics =
         cluster.nodes.iter().filter(|node| node.address.parse::<Ipv4Addr>().is_err()).map(named_node).collect();
     if !named.is_empty() {

@@ -240,15 +240,19 @@ fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
     );
     let by_name = open
         .replace("{port: 9876,", "{port: 80, targetPort: main,")
+        .replace(":9876", ":80")
         .replace("{containerPort: 9876}", "{name: main, containerPort: 9876}");
     let host_port = |number: u16| {
         let ports = format!("        ports: [{{containerPort: 30911, hostPort: {number}}}]\n        lifecycle:");
         let inside = open.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
         inside.replace(", nodePort: 30911", "").replacen("        lifecycle:", &ports, 1)
     };
-    let on_nodes = shut.replace("      containers:", "      hostNetwork: true\n      containers:");
+    let on_nodes = shut.replace(
+        "      containers:",
+        "      hostNetwork: true\n      dnsPolicy: ClusterFirstWithHostNet\n      containers:",
+    );
     for (text, want) in [
-        (by_proxy, "NODE:30080 (mq-proxy)"),
+        (by_proxy, "192.0.2.11:30080 (mq-proxy)"),
         (&shut, "cannot work\n  the name servers have no fixed port outside"),
         (&open, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
         (&on_nodes, "NODE:9876 (mq-namesrv)"),

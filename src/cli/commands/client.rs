@@ -42,12 +42,12 @@ fn grammar(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let cluster = inputs::access(matches, session)?;
+    let cluster = inputs::connectivity(matches, session)?;
     let language = text(matches, "lang").and_then(code::language);
     let position = text(matches, "from").and_then(Position::parse);
     // The grammar takes no other words.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
-    let files = session.take(cluster.try_map(|cluster| code::files(&cluster, language, position)))?;
+    let files = session.take(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
     match (matches.get_one::<PathBuf>("output-dir"), text(matches, "file")) {
         (Some(folder), _) => write(folder, files),
         (None, Some(name)) => print_one(&files, name),

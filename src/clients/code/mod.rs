@@ -8,9 +8,10 @@
 mod languages;
 mod template;
 
+use super::connectivity::{Answer, Connectivity};
 use crate::cluster::naming;
-use crate::cluster::reach::{Access, Name, Position, Reach, Tls, Verdict};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::cluster::reach::{Access, Name, Outside, Position, Reach, Tls, Verdict};
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
 
 pub use languages::ALL;
 use template::Context;
@@ -47,6 +48,14 @@ impl Protocol {
             Self::Remoting => cluster.reach(position),
             Self::OldRemoting => cluster.reach_brokers(position),
             Self::Grpc => cluster.reach_by_grpc(position),
+        }
+    }
+
+    fn answer(self, connectivity: &Connectivity, position: Position) -> Answer {
+        match self {
+            Self::Remoting => connectivity.answer(position),
+            Self::OldRemoting => connectivity.by_brokers(position),
+            Self::Grpc => connectivity.by_grpc(position),
         }
     }
 
@@ -120,22 +129,60 @@ pub fn language(word: &str) -> Option<&'static Language> {
 ///
 /// RMQ060 when no client there can reach the cluster; RMQ090 for a defect of a template.
 pub fn files(cluster: &Access, language: &Language, position: Position) -> Result<Vec<File>, Diagnostics> {
-    let reach = language.protocol.reach(cluster, position);
+    generate(cluster, language, &language.protocol.reach(cluster, position))
+}
+
+/// Returns the files of a program as [`files`] does, for the route that works best.
+///
+/// # Diagnostics
+///
+/// Those of [`files`]. RMQ063 as a warning for each assumption, and if the program may be unable to connect.
+pub fn program(connectivity: &Connectivity, language: &Language, position: Position) -> Report<Vec<File>> {
+    let Connectivity { access, assumptions, .. } = connectivity;
+    let answer = language.protocol.answer(connectivity, position);
+    let mut warnings = assumptions.security.clone();
+    if position.is_in_cluster() {
+        warnings.extend(assumptions.dns.clone());
+    }
+    // The program is a connection test, so it is still useful if a Service or NetworkPolicy is in its way.
+    let is_blocked = answer.reach.verdict == Verdict::Fails;
+    let reach = if is_blocked { language.protocol.reach(access, position) } else { answer.reach };
+    if is_blocked || reach.is_unsure {
+        let message = if is_blocked {
+            say!("the program cannot connect from {} until the manifests change", position.word())
+        } else {
+            say!("the program may be unable to connect from {}", position.word())
+        };
+        let warning = Diagnostic::warning(code::OUTCOME_UNKNOWN, message);
+        let warning =
+            answer.objects.iter().fold(warning, |warning, object| warning.note(say!("the cause is in {}", object)));
+        warnings.push(warning.help(say!("`rmq addresses --from {}` gives the reason", position.word())));
+    }
+    let mut hosts = reach.name_servers.iter().filter_map(|server| server.split(':').next());
+    if let Some(host) = hosts.find(|host| [Outside::NODE, Outside::LOAD_BALANCER].contains(host)) {
+        let message = say!("the program has the placeholder `{}`: the input does not contain that address", host);
+        let help = say!("set `{}` to the real addresses when you run it", language.protocol.variable());
+        warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
+    }
+    generate(access, language, &reach).map_or_else(Report::failed, |files| Report::done(files).after(warnings))
+}
+
+fn generate(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
-        return Err(out_of_reach(cluster, language, &reach));
+        return Err(out_of_reach(cluster, language, reach));
     }
     if cluster.tls == Tls::Required && language.trust == Trust::NoTls {
         return Err(speaks_no_tls(cluster, language));
     }
     let context = Context {
-        about: about(cluster, language, &reach),
+        about: about(cluster, language, reach),
         server_list: reach.name_servers.join(";"),
         servers: reach.name_servers.clone(),
         topic: cluster.topic.clone().unwrap_or_else(|| TOPIC.to_owned()),
         group: GROUP,
         accounts: cluster.has_accounts,
         tls: speaks_tls(cluster, language),
-        advice: advice(cluster, &reach),
+        advice: advice(cluster, reach),
     };
     let file = |source: &Source| match source {
         Source::Same(name, text) => Ok(File { name, text: (*text).to_owned() }),

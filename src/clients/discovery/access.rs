@@ -4,6 +4,7 @@ use super::endpoints::Endpoints;
 use super::route::Kind;
 use super::server::Server;
 use super::topology::Topology;
+use crate::clients::connectivity::Assumptions;
 use crate::cluster::model::Road;
 use crate::cluster::reach::{Access, Endpoint, Tls};
 use crate::cluster::{Advertised, External, Fact, Listener, Release, Role, naming};
@@ -16,19 +17,21 @@ use crate::values::{DnsStrategy, Exposure, LoadBalancer, Pairs, TrafficPolicy};
 use crate::yaml::{FieldPath, Node};
 
 /// Returns `None` without a broker. `namespace` applies to objects that name none.
-pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<(Access, Diagnostics)> {
+pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<(Access, Assumptions)> {
     let found = topology.found;
     let workload = found.parts.iter().filter(|part| part.role == Role::Broker).find_map(|part| found.workload(part))?;
-    let mut assumptions = Diagnostics::new();
+    let mut assumptions = Assumptions::default();
     let (named, domain) = dns_suffix(topology);
     let namespace = workload.identity.namespace.as_deref().or(namespace).or(named.as_deref()).unwrap_or_else(|| {
         let message = "assuming the namespace `default`: these manifests do not name one";
-        assumptions.push(assumption(message.into()).help("pass the namespace with `-n`"));
+        assumptions.dns.push(assumption(message.into()).help("pass the namespace with `-n`"));
         "default"
     });
     let cluster_domain = domain.unwrap_or_else(|| {
         let message = "assuming the cluster domain `cluster.local`: these manifests do not show it";
-        assumptions.push(assumption(message.into()).help("if your cluster uses another domain, edit the addresses"));
+        assumptions
+            .dns
+            .push(assumption(message.into()).help("if your cluster uses another domain, edit the addresses"));
         "cluster.local".to_owned()
     });
     let builder = Endpoints { topology, namespace, cluster_domain: &cluster_domain };
@@ -50,8 +53,8 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         external: external(topology, &endpoints),
         has_chosen_ports: topology.with_role(Role::NameServer).any(has_assigned_port),
         has_toolbox: rendered.iter().any(|object| object.identity.name == naming::toolbox(&name)),
-        has_accounts: requires_credentials(topology, &mut assumptions),
-        tls: tls(topology, &mut assumptions),
+        has_accounts: requires_credentials(topology, &mut assumptions.security),
+        tls: tls(topology, &mut assumptions.security),
         topic: rendered.iter().find_map(first_topic),
         release: Release { name, namespace: namespace.to_owned() },
         cluster_domain,
@@ -94,9 +97,18 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
         let has_host_port = broker.part.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
         has_host_port || broker.workload.is_on_host_network || broker.services.iter().any(|one| one.door().is_some())
     };
-    let is_exposed = brokers().all(|broker| broker.outside.is_some())
-        && topology.with_role(Role::Broker).all(|broker| broker.is_config_known || may_be_exposed(broker));
-    let first = topology.with_role(Role::Broker).next();
+    let is_exposed = |broker: &Server<'_>| {
+        if broker.is_config_known {
+            topology.external(broker, Listener::Main).is_some_and(|route| route.port.is_some())
+        } else {
+            broker.ordinal > 0 || may_be_exposed(broker)
+        }
+    };
+    // Other charts often expose only their masters.
+    let is_optional = |broker: &Server<'_>| broker.is_slave() && !broker.is_elected() && !topology.is_rendered(broker);
+    let required = || topology.with_role(Role::Broker).filter(|broker| !is_optional(broker));
+    let first = required().next().or_else(|| topology.with_role(Role::Broker).next());
+    let is_exposed = first.is_some_and(is_exposed) && required().all(is_exposed);
     let route = first.and_then(|broker| topology.external(broker, Listener::Main));
     let exposure = match route.map(|route| route.kind) {
         _ if !is_exposed => Exposure::Inside,

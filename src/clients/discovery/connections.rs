@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use super::policy::{Decision, Peer, Pod, Policies};
+use super::policy::{DNS_PORT, Decision, Peer, Pod, Policies};
 use super::route::AdvertisedHost;
 use super::server::Server;
 use super::topology::{FAN_OUT, Resolution, Topology};
@@ -70,7 +70,7 @@ pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<Block
             }
             let default = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
             let direct = (decide(policies, source, destination, &link), link.port.unwrap_or(default));
-            for (decision, port) in [direct].into_iter().chain(link.is_by_name.then(|| (dns.clone(), 53))) {
+            for (decision, port) in [direct].into_iter().chain(link.is_by_name.then(|| (dns.clone(), DNS_PORT))) {
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
                 let key = (from.part.workload, from.role(), to.part.workload, link.role, port, is_certain);
                 let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
@@ -89,14 +89,39 @@ pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<Block
     blocked
 }
 
+/// Returns the workloads with the role `from` that are denied every server with the role `to`, each with a policy.
+///
+/// The key is [`Identity::key`].
+pub(super) fn cut_off<'b>(
+    topology: &Topology<'_>,
+    blocked: &'b [BlockedConnection],
+    from: Role,
+    to: Role,
+) -> BTreeMap<String, &'b Identity> {
+    let mut targets = BTreeSet::new();
+    targets.extend(topology.with_role(to).map(|server| {
+        let default = if to == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
+        format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
+    }));
+    let (mut counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
+    for one in blocked.iter().filter(|one| one.is_certain && (one.from_role, one.to_role) == (from, to)) {
+        let count = counts.entry(one.from.key()).or_default();
+        *count += usize::from(targets.contains(&format!("{} {}", one.to.key(), one.port)));
+        if *count == targets.len() || (one.port == DNS_PORT && to == Role::NameServer) {
+            cut_off.insert(one.from.key(), &one.policy);
+        }
+    }
+    cut_off
+}
+
 fn decide<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &Link) -> Decision<'p> {
     let (egress, ingress) =
         (policies.egress(from, Peer::Pod(to), link.port), policies.ingress(to, Peer::Pod(from), link.port));
     if !link.is_translated {
         return egress.and(ingress);
     }
-    let egress = egress.either(policies.egress(from, Peer::Address, link.port));
-    egress.and(ingress.either(policies.ingress(to, Peer::Address, link.port)))
+    let egress = egress.either(&policies.egress(from, Peer::Address, link.port));
+    egress.and(ingress.either(&policies.ingress(to, Peer::Address, link.port)))
 }
 
 impl<'a> Directory<'a> {
@@ -169,7 +194,7 @@ impl<'a> Directory<'a> {
 
     /// A slave replicates messages from its master's HA port, and topics from its VIP port.
     fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
-        let is_elected = from.is_enabled("enableControllerMode") || from.is_enabled("enableDLegerCommitLog");
+        let is_elected = from.is_elected();
         let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.groups.get(&key));
         let mut links = Vec::new();
         for to in group.into_iter().flatten().take(FAN_OUT).copied() {

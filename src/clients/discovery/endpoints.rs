@@ -7,7 +7,7 @@ use super::server::Server;
 use super::topology::Topology;
 use crate::cluster::reach::{Endpoint, Outside};
 use crate::cluster::{Listener, Role, naming};
-use crate::foreign::{Service, is_rendered};
+use crate::foreign::Service;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
 
@@ -24,7 +24,7 @@ impl<'a> Endpoints<'_, 'a> {
         let brokers = self.topology.with_role(Role::Broker).filter(|broker| broker.is_config_known);
         let brokers: Vec<Endpoint> = brokers.filter_map(|broker| self.endpoint(broker, Listener::Main)).collect();
         let mut name_servers = self.all(Role::NameServer, &[Listener::Main]);
-        if self.topology.with_role(Role::NameServer).all(|server| self.is_rendered(server)) {
+        if self.topology.with_role(Role::NameServer).all(|server| self.topology.is_rendered(server)) {
             complete_name_servers(&mut name_servers, &brokers);
         }
         [name_servers, brokers].concat()
@@ -45,10 +45,6 @@ impl<'a> Endpoints<'_, 'a> {
     fn all(&self, role: Role, listeners: &[Listener]) -> Vec<Endpoint> {
         let servers = self.topology.with_role(role);
         servers.flat_map(|server| listeners.iter().filter_map(|listener| self.endpoint(server, *listener))).collect()
-    }
-
-    fn is_rendered(&self, server: &Server<'a>) -> bool {
-        self.topology.object(&server.workload.place).is_some_and(is_rendered)
     }
 
     fn fqdn(&self, server: &Server<'a>, host: &str) -> String {
@@ -84,7 +80,8 @@ impl<'a> Endpoints<'_, 'a> {
 
     /// Returns true for a broker that `rmq` has rendered without replicas: nothing connects to its internal ports.
     fn is_single_replica(&self, server: &Server<'a>) -> bool {
-        server.workload.labels.get("rmq.dev/mode").is_some_and(|mode| mode == "standalone") && self.is_rendered(server)
+        server.workload.labels.get("rmq.dev/mode").is_some_and(|mode| mode == "standalone")
+            && self.topology.is_rendered(server)
     }
 
     /// Returns the DNS name below the namespace, and the port.
@@ -128,7 +125,7 @@ impl<'a> Endpoints<'_, 'a> {
         // `rmq` advertises `POD.DOMAIN` for names that users must make resolve, unless ExternalDNS does it.
         let is_pod_name = |host: &str| {
             let is_own = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
-            is_own && self.is_rendered(server) && dns_name.as_deref() != Some(host)
+            is_own && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
         };
         let (name, address) = match self.topology.advertised(server) {
             AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned()),
@@ -136,7 +133,11 @@ impl<'a> Endpoints<'_, 'a> {
             AdvertisedHost::External(host) if is_advertised && is_host(&host) => (None, host),
             _ => (None, assigned()),
         };
-        let node = server.node().filter(|_| is_node && server.role() == Role::Broker);
+        let node = match server.role() {
+            Role::Broker if is_node => server.node(),
+            Role::Proxy if route.kind == Kind::NodePort && self.topology.is_rendered(server) => Some("any node"),
+            _ => None,
+        };
         let owner = route.service.map_or(&server.workload.identity, |service| &service.identity);
         Some(Outside {
             name,

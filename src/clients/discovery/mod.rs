@@ -5,6 +5,7 @@
 //! **Invariant:** a verdict is certain only if every hop was checked. Anything that the input does not show makes it unsure.
 
 mod access;
+mod components;
 mod connections;
 mod endpoints;
 mod obstacles;
@@ -12,14 +13,15 @@ mod policy;
 mod reasons;
 mod route;
 mod server;
+#[cfg(test)]
+mod tests;
 mod topology;
 mod values;
 
 pub(crate) use connections::BlockedConnection;
 
-use super::connectivity::{Connectivity, Effect, Obstacle, Obstacles, POSITIONS};
+use super::connectivity::{Assumptions, Connectivity, Effect, Obstacle, Obstacles, POSITIONS};
 use crate::cluster::reach::{Access, Reach};
-use crate::diagnostic::Diagnostics;
 use crate::foreign::Found;
 use crate::source::Sources;
 use crate::yaml::Node;
@@ -50,11 +52,12 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
     let Some(rendered) = rendered else {
         let unknown = || Some(Obstacle { effect: Effect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
         let obstacles = POSITIONS.map(|_| Obstacles { brokers: unknown(), remoting: unknown(), grpc: unknown() });
-        return Connectivity { access: declared, obstacles, assumptions: Diagnostics::new() };
+        return Connectivity { access: declared, obstacles, assumptions: Assumptions::default() };
     };
     let unpatched = unpatched.unwrap_or_else(|| rendered.access.clone());
     // The places of the assumptions are in the rendered text, which users do not see.
-    let assumptions = rendered.assumptions.iter().map(|one| one.clone().at(None)).collect();
+    let security = rendered.assumptions.security.iter().map(|one| one.clone().at(None)).collect();
+    let assumptions = Assumptions { security, ..Assumptions::default() };
     Connectivity {
         access: values::merge(declared, &unpatched, rendered.access),
         obstacles: rendered.obstacles,

@@ -1,27 +1,27 @@
 //! What in the manifests stops clients at a position, or may stop them.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use super::connections::BlockedConnection;
+use super::connections::{BlockedConnection, cut_off};
 use super::policy::{Decision, Peer, Pod, Policies};
 use super::reasons;
 use super::route::{AdvertisedHost, Exposed, Kind, is_host};
 use super::server::Server;
-use super::topology::{ClusterName, FAN_OUT, Resolution, Topology};
+use super::topology::{ClusterName, Topology};
 use crate::clients::connectivity::{AllowedSource, Effect, Obstacle, Obstacles, Reason};
 use crate::cluster::reach::Position;
 use crate::cluster::{Listener, Role};
 use crate::documents::Identity;
-use crate::foreign::{Service, TargetPort};
-use crate::yaml::Value;
+use crate::foreign::Service;
 
 /// The result of a check: `None` if nothing stops clients.
-type Check = Option<Obstacle>;
+pub(super) type Check = Option<Obstacle>;
 
 /// How a connection gets to a Pod.
 enum Hop<'a> {
     Direct,
+    /// By the name of a headless Service, which resolves to all its Pods.
+    Headless(&'a Service),
     ClusterIp(&'a Service),
     Exposed(Exposed<'a>),
     /// The Pod is not exposed to this position, which `Access` reports.
@@ -31,22 +31,23 @@ enum Hop<'a> {
 pub(super) struct Checks<'t, 'a> {
     topology: &'t Topology<'a>,
     policies: &'t Policies,
+    has_exposed_broker: bool,
     /// What keeps brokers from serving any client.
     cluster: Check,
     /// What keeps proxies from reaching name servers and brokers.
     behind_proxies: Check,
 }
 
-fn blocks(reason: Reason, object: &Identity) -> Obstacle {
+pub(super) fn blocks(reason: Reason, object: &Identity) -> Obstacle {
     Obstacle { effect: Effect::Blocks, reason, objects: vec![object.to_string()] }
 }
 
-fn unknown(reason: Reason, object: &Identity) -> Obstacle {
+pub(super) fn unknown(reason: Reason, object: &Identity) -> Obstacle {
     Obstacle { effect: Effect::Unknown, ..blocks(reason, object) }
 }
 
 /// Combines checks that must all pass.
-fn all(checks: impl IntoIterator<Item = Check>) -> Check {
+pub(super) fn all(checks: impl IntoIterator<Item = Check>) -> Check {
     checks.into_iter().flatten().reduce(Obstacle::and)
 }
 
@@ -64,30 +65,30 @@ fn across(checks: impl Iterator<Item = Check>) -> Check {
 
 impl<'t, 'a> Checks<'t, 'a> {
     pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
-        let mut checks = Self { topology, policies, cluster: None, behind_proxies: None };
+        let has_exposed_broker =
+            topology.with_role(Role::Broker).any(|one| topology.external(one, Listener::Main).is_some());
+        let mut checks = Self { topology, policies, has_exposed_broker, cluster: None, behind_proxies: None };
         let denied = |roles: &[Role]| {
             let own = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
             all(own.map(|connection| Some(unknown(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))))
         };
         let registration = |role: Role| {
-            let is_cut_off =
-                |one: &&BlockedConnection| one.is_certain && (one.from_role, one.to_role) == (role, Role::NameServer);
-            let mut cut_off = BTreeMap::new();
-            cut_off.extend(blocked.iter().filter(is_cut_off).map(|one| (one.from.key(), &one.policy)));
+            let cut_off = cut_off(topology, blocked, role, Role::NameServer);
             across(topology.with_role(role).map(|server| {
                 let policy = cut_off.get(&server.workload.identity.key());
                 all([
-                    checks.registration(server),
+                    topology.registration(server),
                     policy.map(|policy| blocks(reasons::POLICY_BEFORE_NAME_SERVERS, policy)),
                 ])
             }))
         };
         let cluster = all([
-            checks.running(Role::Broker),
-            checks.running(Role::NameServer),
-            checks.running(Role::Controller).map(|one| Obstacle { effect: Effect::Unknown, ..one }),
+            topology.running(Role::Broker),
+            topology.running(Role::NameServer),
+            topology.running(Role::Controller).map(|one| Obstacle { effect: Effect::Unknown, ..one }),
             registration(Role::Broker),
-            checks.shared_address(),
+            across(topology.with_role(Role::Broker).map(|broker| topology.election(broker))),
+            topology.shared_address(),
             denied(&[Role::Broker, Role::NameServer, Role::Controller]),
         ]);
         let to_brokers = across(topology.with_role(Role::Broker).map(|broker| {
@@ -95,8 +96,17 @@ impl<'t, 'a> Checks<'t, 'a> {
                 .hop(broker, Listener::Main, Position::SameNamespace)
                 .map_or_else(Some, |hop| checks.service(broker, &hop, true))
         }));
-        let behind_proxies =
-            all([checks.running(Role::Proxy), registration(Role::Proxy), to_brokers, denied(&[Role::Proxy])]);
+        let without_brokers = cut_off(topology, blocked, Role::Proxy, Role::Broker);
+        let forwarding = across(topology.with_role(Role::Proxy).map(|proxy| {
+            Some(blocks(reasons::POLICY_BEFORE_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
+        }));
+        let behind_proxies = all([
+            topology.running(Role::Proxy),
+            registration(Role::Proxy),
+            forwarding,
+            to_brokers,
+            denied(&[Role::Proxy]),
+        ]);
         (checks.cluster, checks.behind_proxies) = (cluster, behind_proxies);
         checks
     }
@@ -107,7 +117,7 @@ impl<'t, 'a> Checks<'t, 'a> {
             across(servers.map(|server| self.connection(server, listener, position)))
         };
         let mut brokers = self.topology.with_role(Role::Broker);
-        let no_name_server = brokers.next().filter(|_| self.topology.with_role(Role::NameServer).next().is_none());
+        let no_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
         let no_name_server = no_name_server.map(|broker| unknown(reasons::NO_NAME_SERVER, &broker.workload.identity));
         let through_proxies =
             |listener| all([to(Role::Proxy, listener), self.cluster.clone(), self.behind_proxies.clone()]);
@@ -121,56 +131,6 @@ impl<'t, 'a> Checks<'t, 'a> {
             remoting: through_proxies(Listener::Main),
             grpc: through_proxies(Listener::Grpc),
         }
-    }
-
-    /// Checks that a role that is in the manifests has Pods, and that live workloads have a ready one.
-    fn running(&self, role: Role) -> Check {
-        let found = self.topology.found;
-        let first = found.parts.iter().filter(|part| part.role == role).find_map(|part| found.workload(part))?;
-        if self.topology.with_role(role).next().is_none() {
-            return Some(blocks(reasons::NO_REPLICAS, &first.identity));
-        }
-        all(self.topology.with_role(role).map(|server| {
-            let status = self.topology.object(&server.workload.place)?.get("status")?;
-            let has = |field| status.get(field).is_some_and(|count| matches!(count.value, Value::Int(1..)));
-            (has("replicas") && !has("readyReplicas")).then(|| unknown(reasons::NOT_READY, &server.workload.identity))
-        }))
-    }
-
-    /// Checks that the name server list of a broker or proxy leads to a name server.
-    fn registration(&self, server: &Server<'a>) -> Check {
-        let identity = &server.workload.identity;
-        let Some(list) = server.name_server_list() else {
-            let is_complete = server.has_readable_config() && !server.environment()?.has_more;
-            return is_complete.then(|| unknown(reasons::NO_NAME_SERVER_LIST, identity));
-        };
-        self.topology.with_role(Role::NameServer).next()?;
-        let is_name_server = |(index, _): &(usize, u16)| {
-            self.topology.servers.get(*index).is_some_and(|server| server.role() == Role::NameServer)
-        };
-        let is_dead = |address: &str| match self.topology.resolve(server, address) {
-            Resolution::Servers(servers) => !servers.iter().any(is_name_server),
-            Resolution::Nowhere => true,
-            Resolution::Unknown => false,
-        };
-        let addresses: Vec<&str> = list.split(';').filter(|one| !one.trim().is_empty()).take(FAN_OUT).collect();
-        (!addresses.is_empty() && addresses.into_iter().all(is_dead))
-            .then(|| blocks(reasons::DEAD_NAME_SERVER_LIST, identity))
-    }
-
-    /// Checks that no two broker Pods register the same address.
-    fn shared_address(&self) -> Check {
-        let mut seen = std::collections::BTreeSet::new();
-        self.topology.with_role(Role::Broker).find_map(|broker| {
-            let (host, namespace) = match self.topology.advertised(broker) {
-                AdvertisedHost::Cluster(host, _) => (host, broker.namespace()),
-                AdvertisedHost::External(host) => (host, None),
-                AdvertisedHost::Unknown | AdvertisedHost::PodIp => return None,
-            };
-            let has_twins = !broker.workload.is_stateful() && broker.workload.count() > 1;
-            let is_shared = has_twins || !seen.insert(format!("{namespace:?} {host}:{}", broker.port(Listener::Main)?));
-            is_shared.then(|| unknown(reasons::SHARED_ADDRESS, &broker.workload.identity))
-        })
     }
 
     fn connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> Check {
@@ -201,7 +161,8 @@ impl<'t, 'a> Checks<'t, 'a> {
             return Ok(external.map_or(Hop::Absent, Hop::Exposed));
         }
         match self.topology.internal(server, port) {
-            Some(route) if route.service.is_headless => Ok(Hop::Direct),
+            Some(route) if route.is_pod_name => Ok(Hop::Direct),
+            Some(route) if route.service.is_headless => Ok(Hop::Headless(route.service)),
             Some(route) => Ok(Hop::ClusterIp(route.service)),
             None => Err(match server.services.first() {
                 Some(service) => blocks(reasons::WRONG_TARGET_PORT, &service.identity),
@@ -233,6 +194,9 @@ impl<'t, 'a> Checks<'t, 'a> {
             (_, Some(route)) => Ok(Hop::Exposed(route)),
             (AdvertisedHost::Cluster(..), None) if position.is_in_cluster() => {
                 Err(blocks(reasons::SHORT_NAME, identity))
+            }
+            (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) if self.has_exposed_broker => {
+                Err(blocks(reasons::INTERNAL_ADDRESS, identity))
             }
             (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) => Ok(Hop::Absent),
             (AdvertisedHost::External(host), None) => {
@@ -274,7 +238,7 @@ impl<'t, 'a> Checks<'t, 'a> {
             return Err(unknown(reasons::NOT_HEADLESS, &service.identity));
         }
         if service.is_headless {
-            return Ok(Hop::Direct);
+            return Ok(if name.pod.is_some() { Hop::Direct } else { Hop::Headless(service) });
         }
         let has_port = self.topology.service_ports(service, broker, port).iter().any(|mapped| mapped.port == port);
         if has_port { Ok(Hop::ClusterIp(service)) } else { Err(blocks(reasons::WRONG_TARGET_PORT, &service.identity)) }
@@ -284,14 +248,14 @@ impl<'t, 'a> Checks<'t, 'a> {
     fn service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> Check {
         let is_everywhere = server.workload.identity.kind == "DaemonSet";
         let (service, route) = match hop {
-            Hop::ClusterIp(service) => (*service, None),
+            Hop::Headless(service) | Hop::ClusterIp(service) => (*service, None),
             Hop::Exposed(route) => (route.service?, Some(route)),
             Hop::Direct | Hop::Absent => return None,
         };
         let is_local = |policy| !is_everywhere && self.topology.is_local(service, policy);
         let check = |is_affected: bool, reason| is_affected.then(|| unknown(reason, &service.identity));
         let own = match route.map(|route| route.kind) {
-            None => check(is_local("internalTrafficPolicy"), reasons::INTERNAL_LOCAL),
+            None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_LOCAL),
             // A pinned broker advertises its own node.
             Some(Kind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
             Some(Kind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_LOCAL),
@@ -321,12 +285,12 @@ impl<'t, 'a> Checks<'t, 'a> {
     /// Returns true if a Service also sends connections for a server to Pods that cannot replace it.
     fn has_other_backends(&self, server: &Server<'a>, service: &'a Service) -> bool {
         let ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
-        let Some(port) = ports.into_iter().next() else { return false };
+        let port = ports.into_iter().next().filter(|_| !service.is_headless);
         self.topology.backends(service).any(|other| {
             let is_same_pod = other.part.workload == server.part.workload && other.ordinal == server.ordinal;
             let has_same_role = self.topology.found.parts_of(other.workload).any(|part| part.role == server.role());
             // A Pod without the named target port is not an endpoint.
-            let is_endpoint = matches!(port.target, TargetPort::Number(_)) || other.target_port(port).is_some();
+            let is_endpoint = port.is_none_or(|port| other.target_port(port).is_some());
             !is_same_pod && is_endpoint && (server.role() == Role::Broker || !has_same_role)
         })
     }
@@ -345,7 +309,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         };
         let mut decision = match route {
             None => from(client),
-            Some(_) if position.is_in_cluster() => from(client).either(from(Peer::Address)),
+            Some(_) if position.is_in_cluster() => from(client).either(&from(Peer::Address)),
             Some(route) if keeps_source(route) => from(Peer::External),
             Some(_) => from(Peer::Address),
         };

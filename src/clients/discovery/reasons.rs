@@ -247,3 +247,43 @@ pub(super) const NOT_RENDERED: Reason = Reason {
     ),
     remedy: Some(Said("fix the errors that `rmq render` reports", "修正 `rmq render` 报告的错误")),
 };
+
+pub(super) const INTERNAL_ADDRESS: Reason = Reason {
+    text: Said("the broker advertises an address that only Pods can reach", "Broker 注册的地址只有 Pod 才能访问"),
+    remedy: Some(Said(
+        "expose every broker, and set its `brokerIP1` to that address",
+        "暴露每个 Broker，并把其 `brokerIP1` 设为对应的地址",
+    )),
+};
+
+pub(super) const DEAD_CONTROLLER_LIST: Reason = Reason {
+    text: Said(
+        "no address in `controllerAddr` leads to a controller, so no master can be elected",
+        "`controllerAddr` 中没有地址能到达控制器，因此无法选出主 Broker",
+    ),
+    remedy: Some(Said(
+        "check the name and selector of the controller Service",
+        "检查控制器的 Service 的名称和选择算符",
+    )),
+};
+
+pub(super) const NODE_DNS: Reason = Reason {
+    text: Said(
+        "Pods on the host network use the DNS of the node, which may not resolve the name servers",
+        "使用主机网络的 Pod 通过节点的 DNS 解析域名，可能无法解析 NameServer",
+    ),
+    remedy: Some(Said("set `dnsPolicy: ClusterFirstWithHostNet`", "设置 `dnsPolicy: ClusterFirstWithHostNet`")),
+};
+
+pub(super) const POLICY_BEFORE_BROKERS: Reason = Reason {
+    text: Said("a NetworkPolicy keeps the proxies from reaching the brokers", "NetworkPolicy 使 Proxy 无法连接 Broker"),
+    remedy: Some(Said("allow connections from the proxies to the brokers", "放行 Proxy 到 Broker 的连接")),
+};
+
+pub(super) const PARTIAL_NAME_SERVER_LIST: Reason = Reason {
+    text: Said(
+        "the broker registers with only some name servers, so clients that query another one find no route",
+        "Broker 只向部分 NameServer 注册，查询其他 NameServer 的客户端得不到路由",
+    ),
+    remedy: Some(Said("list every name server Pod in `namesrvAddr`", "在 `namesrvAddr` 中列出每个 NameServer Pod")),
+};

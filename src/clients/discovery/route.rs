@@ -8,6 +8,9 @@ use crate::cluster::{Listener, Role};
 use crate::foreign::Service;
 use crate::yaml::Node;
 
+/// How many source ranges of one Service are read. The limit keeps the analysis linear.
+const MAX_RANGES: usize = 256;
+
 /// A route through the cluster DNS.
 #[derive(Clone, Copy)]
 pub(super) struct Internal<'a> {
@@ -150,10 +153,10 @@ impl<'a> Topology<'a> {
     /// Returns the client ranges of a load balancer; empty if it accepts all clients.
     pub(super) fn source_ranges(&self, service: &Service) -> Vec<String> {
         let field = self.spec(service, "loadBalancerSourceRanges").and_then(Node::as_sequence).unwrap_or_default();
-        let mut ranges: Vec<&str> = field.iter().filter_map(Node::as_str).collect();
+        let mut ranges: Vec<&str> = field.iter().take(MAX_RANGES).filter_map(Node::as_str).collect();
         if ranges.is_empty() {
             let annotation = self.annotation(service, "service.beta.kubernetes.io/load-balancer-source-ranges");
-            ranges.extend(annotation.into_iter().flat_map(|list| list.split(',')));
+            ranges.extend(annotation.into_iter().flat_map(|list| list.split(',')).take(MAX_RANGES));
         }
         let ranges = ranges.into_iter().map(str::trim).filter(|range| !range.is_empty());
         if ranges.clone().any(|range| range == "0.0.0.0/0") { Vec::new() } else { ranges.map(str::to_owned).collect() }

@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 
 use crate::cluster::{Listener, Role};
-use crate::foreign::{Config, Environment, Found, Labels, Listens, POD_NAME, Part, Service, ServicePort, Workload};
+use crate::foreign::{
+    Config, ELECTING, Environment, Found, Labels, Listens, POD_NAME, Part, Service, ServicePort, Workload,
+};
 use crate::rocketmq::ports;
 
 /// A process in one Pod of a StatefulSet, or in all the interchangeable Pods of another workload.
@@ -86,6 +88,11 @@ impl<'a> Server<'a> {
     /// Returns true if a key that [`Self::setting`] does not find is known to have its default.
     pub(super) fn has_readable_config(&self) -> bool {
         !matches!(self.part.config, Config::Unknown(_))
+    }
+
+    /// Returns true for a broker whose group elects its master.
+    pub(super) fn is_elected(&self) -> bool {
+        ELECTING.iter().any(|key| self.is_enabled(key))
     }
 
     /// Returns true for a broker that is configured as a slave.

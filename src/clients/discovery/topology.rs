@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::server::{Server, has_placeholder};
 use crate::cluster::Role;
-use crate::foreign::{Found, Place, Service, ServicePort, Workload};
+use crate::foreign::{Found, Place, Service, ServicePort, Workload, is_rendered};
 use crate::yaml::Node;
 
 /// How many Services, peers or list entries are considered for one Pod. The limit keeps the analysis linear.
@@ -17,6 +17,7 @@ pub(super) struct Topology<'a> {
     pub(super) found: &'a Found,
     pub(super) trees: &'a [Node],
     pub(super) servers: Vec<Server<'a>>,
+    pub(super) has_name_servers: bool,
     /// The indexes of the servers that each Service selects.
     backends: BTreeMap<&'a Place, Vec<usize>>,
     /// The same for the Pods of StatefulSets, by Pod name.
@@ -48,7 +49,8 @@ pub(super) enum Resolution {
 impl<'a> Topology<'a> {
     pub(super) fn new(found: &'a Found, trees: &'a [Node]) -> Self {
         let (backends, pods, services) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        let mut topology = Self { found, trees, servers: Vec::new(), backends, pods, services };
+        let has_name_servers = found.parts.iter().any(|part| part.role == Role::NameServer);
+        let mut topology = Self { found, trees, servers: Vec::new(), has_name_servers, backends, pods, services };
         for service in &found.services {
             let identity = &service.identity;
             topology.services.entry(&identity.name).or_default().insert(identity.namespace.as_deref(), service);
@@ -96,6 +98,11 @@ impl<'a> Topology<'a> {
     /// Returns the tree of the object at a place.
     pub(super) fn object(&self, place: &Place) -> Option<&'a Node> {
         self.trees.get(place.document)?.at(&place.path)
+    }
+
+    /// Returns true for a server that `rmq` has rendered.
+    pub(super) fn is_rendered(&self, server: &Server<'_>) -> bool {
+        self.object(&server.workload.place).is_some_and(is_rendered)
     }
 
     /// Returns a field of the `spec` of a Service.

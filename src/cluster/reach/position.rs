@@ -172,18 +172,28 @@ impl Access {
         self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
     }
 
+    /// Judges brokers that advertise addresses which only Pods can reach.
+    fn judge_internal(&self, position: Position) -> (Verdict, Said, Option<Said>) {
+        match (self.road, position.is_in_cluster()) {
+            (Road::Values, true) => (Verdict::Works, sentences::FULL_NAMES, None),
+            (Road::Values, false) => {
+                (Verdict::Fails, sentences::NAMES_OF_THIS_CLUSTER, Some(sentences::GIVE_NODE_PORTS))
+            }
+            (Road::Manifests, true) => (Verdict::Works, sentences::PODS, None),
+            (Road::Manifests, false) => (Verdict::Fails, sentences::ONLY_PODS, Some(sentences::LINT_SAYS)),
+        }
+    }
+
     fn judge(&self, position: Position) -> (Verdict, Said, Option<Said>) {
         use Position::{OtherCluster, OtherNamespace, Outside, SameNamespace};
         use Verdict::{Fails, Works, WorksWithNames};
-        if self.road == Road::Manifests && *self.external.advertise == Advertised::Service {
-            return if position.is_in_cluster() {
-                (Works, sentences::PODS, None)
-            } else {
-                (Fails, sentences::ONLY_PODS, Some(sentences::LINT_SAYS))
-            };
+        let advertise = *self.external.advertise;
+        if advertise == Advertised::Service {
+            return self.judge_internal(position);
         }
         let is_balanced = *self.external.exposure == Exposure::LoadBalancer;
-        if is_balanced && self.endpoints.iter().any(|one| one.role == Role::Broker && one.outside.is_none()) {
+        let lacks_address = |one: &Endpoint| one.role == Role::Broker && one.outside.is_none();
+        if self.road == Road::Values && is_balanced && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
                 (Works, sentences::FULL_NAMES, None)
             } else {
@@ -191,7 +201,7 @@ impl Access {
             };
         }
         let is_shut = servers(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
-        let needs_port = is_shut && *self.external.advertise != Advertised::Service && !position.is_in_cluster();
+        let needs_port = is_shut && !position.is_in_cluster();
         if needs_port && !self.has_chosen_ports {
             return (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS));
         }
@@ -201,11 +211,8 @@ impl Access {
             return (Works, reason, needs_port.then_some(sentences::LOOK_PORT_UP));
         }
         let has_domain = !self.external.domain.is_empty();
-        match (*self.external.advertise, position) {
-            (Advertised::Service, SameNamespace | OtherNamespace) => (Works, sentences::FULL_NAMES, None),
-            (Advertised::Service, OtherCluster | Outside) => {
-                (Fails, sentences::NAMES_OF_THIS_CLUSTER, Some(sentences::GIVE_NODE_PORTS))
-            }
+        match (advertise, position) {
+            (Advertised::Service, _) => self.judge_internal(position),
             (Advertised::Address, SameNamespace | OtherNamespace) if is_balanced => {
                 (Works, sentences::BALANCERS_FOR_PODS, None)
             }

@@ -5,14 +5,13 @@
 
 use std::borrow::Cow;
 
-use super::{Policies, Policy, PortRange, Rule, RulePeer, RulePort};
+use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort};
 use crate::clients::connectivity::AllowedSource;
 use crate::clients::discovery::server::Server;
 use crate::documents::Identity;
 use crate::foreign::{Container, Expression, Labels, Selector};
 
 const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
-const DNS_PORT: u16 = 53;
 
 /// A Pod in the manifests.
 pub(in crate::clients::discovery) struct Pod<'a> {
@@ -70,8 +69,8 @@ impl<'a> Decision<'a> {
     }
 
     /// Combines two decisions of which only one applies, depending on the network plugin.
-    pub(in crate::clients::discovery) fn either(self, other: Self) -> Self {
-        match (self.policy().or(other.policy()), &self, &other) {
+    pub(in crate::clients::discovery) fn either(self, other: &Self) -> Self {
+        match (self.policy().or(other.policy()), &self, other) {
             (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
             (Some(policy), ..) => Self::Unknown(policy),
         }
@@ -175,13 +174,12 @@ impl Policies {
                 best = best.max(self.rule(rule, request, &mut sources));
             }
         }
+        is_certain &= !subject.is_on_host_network;
         match (unsupported, isolating, best) {
-            (Some(policy), ..) => Decision::Unknown(policy),
             (None, None, _) | (None, _, Match::Yes) => Decision::Allowed,
-            (None, Some(policy), _) if !is_certain || subject.is_on_host_network => Decision::Unknown(policy),
-            (None, Some(policy), Match::Maybe) => Decision::Unknown(policy),
-            (None, Some(policy), Match::Some) => Decision::Restricted(policy, sources),
-            (None, Some(policy), Match::No) => Decision::Denied(policy),
+            (None, Some(policy), Match::Some) if is_certain => Decision::Restricted(policy, sources),
+            (None, Some(policy), Match::No) if is_certain => Decision::Denied(policy),
+            (Some(policy), ..) | (None, Some(policy), _) => Decision::Unknown(policy),
         }
     }
 

@@ -11,6 +11,8 @@ use crate::documents::{self, Identity, Object};
 use crate::foreign::{Labels, Selector};
 use crate::yaml::{Mapping, Node, Value};
 
+pub(super) const DNS_PORT: u16 = 53;
+
 pub(super) struct Policies {
     all: Vec<Policy>,
     /// Indexes into `all`, by one label that the policy requires (empty if none), then by namespace.

@@ -34,7 +34,7 @@ struct Program {
 
 pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
     let file = |File { name, text }| Program { name, text };
-    let cluster = request.cluster.access(sources);
-    let files = cluster.try_map(|cluster| code::files(&cluster, request.language.0, request.from));
+    let cluster = request.cluster.connectivity(sources);
+    let files = cluster.and_then(|cluster| code::program(&cluster, request.language.0, request.from));
     files.map(|files| Response { files: files.into_iter().map(file).collect() })
 }

@@ -18,6 +18,7 @@ pub(crate) mod reasons;
 pub(crate) mod survey;
 mod word;
 
+use rmq::clients::connectivity::Connectivity;
 use rmq::cluster::reach::Access;
 use rmq::diagnostic::{Report, chinese};
 use rmq::output::report::Tongue;
@@ -49,6 +50,11 @@ impl request::Cluster {
     pub(crate) fn access(self, sources: &mut Sources) -> Report<Access> {
         let (inputs, release) = self.load(sources);
         pipeline::access(sources, &inputs, &release)
+    }
+
+    pub(crate) fn connectivity(self, sources: &mut Sources) -> Report<Connectivity> {
+        let (inputs, release) = self.load(sources);
+        pipeline::connectivity(sources, &inputs, &release)
     }
 }
 

@@ -1,6 +1,7 @@
 //! `rmq addresses --from`.
 
-use rmq::cluster::reach::{Position, Reach};
+use rmq::clients::connectivity::Answer;
+use rmq::cluster::reach::Position;
 use rmq::diagnostic::Report;
 use rmq::output::reach;
 use rmq::settings::Language;
@@ -21,7 +22,7 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    reach: Reach,
+    reach: Answer,
     /// The reason and the remedy in Chinese.
     #[serde(rename = "reasonZh")]
     reason_zh: &'static str,
@@ -30,13 +31,13 @@ pub(crate) struct Response {
 }
 
 pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
-    request.cluster.access(sources).map(|cluster| {
-        let reach = cluster.reach(request.from);
+    request.cluster.connectivity(sources).map(|cluster| {
+        let answer = cluster.answer(request.from);
         Response {
-            output: reach::text(&reach, Language::English),
-            reason_zh: reach.reason_zh,
-            remedy_zh: reach.remedy_zh,
-            reach,
+            output: reach::answer_text(&answer, Language::English),
+            reason_zh: answer.reach.reason_zh,
+            remedy_zh: answer.reach.remedy_zh,
+            reach: answer,
         }
     })
 }

@@ -1,0 +1,98 @@
+//! Checks that apply to clients at every position: the components run, and find each other.
+
+use std::collections::BTreeSet;
+
+use super::obstacles::{Check, all, blocks, unknown};
+use super::reasons;
+use super::route::AdvertisedHost;
+use super::server::Server;
+use super::topology::{FAN_OUT, Resolution, Topology};
+use crate::cluster::{Listener, Role};
+use crate::yaml::Value;
+
+impl<'a> Topology<'a> {
+    /// Checks that a role that is in the manifests has Pods, and that live workloads have a ready one.
+    pub(super) fn running(&self, role: Role) -> Check {
+        let found = self.found;
+        let first = found.parts.iter().filter(|part| part.role == role).find_map(|part| found.workload(part))?;
+        if self.with_role(role).next().is_none() {
+            return Some(blocks(reasons::NO_REPLICAS, &first.identity));
+        }
+        all(self.with_role(role).map(|server| {
+            let status = self.object(&server.workload.place)?.get("status")?;
+            let has = |field| status.get(field).is_some_and(|count| matches!(count.value, Value::Int(1..)));
+            (has("replicas") && !has("readyReplicas")).then(|| unknown(reasons::NOT_READY, &server.workload.identity))
+        }))
+    }
+
+    /// Checks that the name server list of a broker or proxy leads to a name server.
+    pub(super) fn registration(&self, server: &Server<'a>) -> Check {
+        let identity = &server.workload.identity;
+        let Some(list) = server.name_server_list() else {
+            let is_complete = server.has_readable_config() && !server.environment()?.has_more;
+            return is_complete.then(|| unknown(reasons::NO_NAME_SERVER_LIST, identity));
+        };
+        if !self.has_name_servers {
+            return None;
+        }
+        if self.is_dead(server, &list, Role::NameServer) {
+            return Some(blocks(reasons::DEAD_NAME_SERVER_LIST, identity));
+        }
+        if server.role() == Role::Broker && self.misses_name_servers(server, &list) {
+            return Some(unknown(reasons::PARTIAL_NAME_SERVER_LIST, identity));
+        }
+        // On the host network, the default `dnsPolicy` uses the resolver of the node.
+        let host = list.split(':').next()?;
+        let has_node_dns = server.workload.is_on_host_network && server.workload.has_cluster_dns;
+        (has_node_dns && self.cluster_name(host, server.namespace()).is_some())
+            .then(|| unknown(reasons::NODE_DNS, identity))
+    }
+
+    /// Checks that the controller list of a broker leads to a controller. Without one, no broker becomes master.
+    pub(super) fn election(&self, broker: &Server<'a>) -> Check {
+        let list = broker.setting("controllerAddr").filter(|_| broker.is_enabled("enableControllerMode"))?;
+        self.is_dead(broker, &list, Role::Controller)
+            .then(|| unknown(reasons::DEAD_CONTROLLER_LIST, &broker.workload.identity))
+    }
+
+    /// Returns true if a list has fewer addresses than its name servers have Pods. Name servers share no state.
+    fn misses_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
+        let mut addresses = list.split(';').filter(|one| !one.trim().is_empty());
+        let count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);
+        let Some(Resolution::Servers(servers)) = addresses.next().map(|first| self.resolve(broker, first)) else {
+            return false;
+        };
+        let mut servers = servers.iter().filter_map(|(index, _)| self.servers.get(*index));
+        servers.any(|server| server.role() == Role::NameServer && server.workload.count() > count)
+    }
+
+    /// Returns true if no address in a list can lead to a server with this role.
+    fn is_dead(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
+        // A controller can be embedded in a name server.
+        let has_role = |(index, _): &(usize, u16)| {
+            self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role()))
+        };
+        let is_dead = |address: &str| match self.resolve(from, address) {
+            Resolution::Servers(servers) => !servers.iter().any(has_role),
+            Resolution::Nowhere => true,
+            Resolution::Unknown => false,
+        };
+        let mut addresses = list.split(';').filter(|one| !one.trim().is_empty()).take(FAN_OUT).peekable();
+        addresses.peek().is_some() && addresses.all(is_dead)
+    }
+
+    /// Checks that no two broker Pods register the same address.
+    pub(super) fn shared_address(&self) -> Check {
+        let mut seen = BTreeSet::new();
+        self.with_role(Role::Broker).find_map(|broker| {
+            let (host, namespace) = match self.advertised(broker) {
+                AdvertisedHost::Cluster(host, _) => (host, broker.namespace()),
+                AdvertisedHost::External(host) => (host, None),
+                AdvertisedHost::Unknown | AdvertisedHost::PodIp => return None,
+            };
+            let has_twins = !broker.workload.is_stateful() && broker.workload.count() > 1;
+            let is_shared = has_twins || !seen.insert(format!("{namespace:?} {host}:{}", broker.port(Listener::Main)?));
+            is_shared.then(|| unknown(reasons::SHARED_ADDRESS, &broker.workload.identity))
+        })
+    }
+}

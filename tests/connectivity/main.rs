@@ -1,0 +1,56 @@
+//! Whether clients can connect: verdicts for manifests, and the same answers for values and their manifests.
+
+#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod parity;
+mod programs;
+mod verdicts;
+
+use rmq::clients::connectivity::Connectivity;
+use rmq::cluster::RequestedRelease;
+use rmq::cluster::reach::{Position, Verdict};
+use rmq::diagnostic::Report;
+use rmq::pipeline;
+use rmq::source::Sources;
+use rmq::values::Input;
+
+const CLUSTER: &str = include_str!("cluster.yaml");
+
+const POSITIONS: [Position; 4] =
+    [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
+
+fn load<T>(text: &str, call: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>) -> Report<T> {
+    let mut sources = Sources::new();
+    let input = Input::File(sources.add("input.yaml", text));
+    call(&sources, &[input], &RequestedRelease { namespace: Some("mq".to_owned()), ..RequestedRelease::default() })
+}
+
+fn connectivity(text: &str) -> Connectivity {
+    let report = load(text, pipeline::connectivity);
+    assert!(report.value.is_some(), "{text}\n{:?}", report.diagnostics);
+    report.value.unwrap()
+}
+
+/// Returns the verdicts for the same namespace, other namespaces and outside, one word each.
+fn summary(connectivity: &Connectivity) -> String {
+    let word = |position| {
+        let answer = connectivity.answer(position);
+        match answer.reach.verdict {
+            Verdict::Fails => "no",
+            _ if rmq::output::reach::answer_json(&answer).contains("onlyFrom") => "only",
+            _ if answer.reach.is_unsure => "may",
+            Verdict::Works => "yes",
+            Verdict::WorksWithNames => "names",
+        }
+    };
+    [Position::SameNamespace, Position::OtherNamespace, Position::Outside].map(word).join(" ")
+}
+
+/// Replaces the first occurrence of each text, which must exist.
+fn edited(text: &str, edits: &[(&str, &str)]) -> String {
+    edits.iter().fold(text.to_owned(), |text, (old, new)| {
+        assert!(text.contains(old), "{old}");
+        text.replacen(old, new, 1)
+    })
+}

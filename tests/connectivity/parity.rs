@@ -1,0 +1,220 @@
+//! Property: values and the manifests rendered from them get the same answers, patches included.
+//!
+//! Manifests do not contain every address of a node or load balancer. Where they give a placeholder, any address matches.
+//! The node port of a name server works on every node, so any node matches too.
+
+use proptest::prelude::*;
+use proptest::sample::{select, subsequence};
+use rmq::clients::addresses::addresses;
+use rmq::clients::connectivity::Connectivity;
+use rmq::clients::{code, hosts};
+use rmq::cluster::Role;
+use rmq::pipeline;
+use serde_yaml::Value;
+
+use crate::{POSITIONS, connectivity, load, summary};
+
+/// Changes to values.
+const MUTATIONS: &[&str] = &[
+    "mode: replicated",
+    "{mode: standalone, broker: {groups: 2}}",
+    "{mode: dledger, version: 4.9.7}",
+    "controller: {placement: namesrv}",
+    "{clusterName: shop, dns: {clusterDomain: k8s.example}}",
+    "networkPolicy: {enabled: true}",
+    "namesrv: {port: 9000}",
+    "broker: {groups: 2}",
+    "broker: {jvm: {options: [-Dtls.server.mode=enforcing]}}",
+    "proxy: {enabled: true}",
+    "proxy: {enabled: true, service: LoadBalancer}",
+    "proxy: {enabled: true, service: NodePort, address: mq.example.com}",
+    "acl: {enabled: true, adminSecret: admin}",
+    "tls: {enabled: true, issuer: ca, mode: offered}",
+    "toolbox: {enabled: false}",
+    // Manifests for 4.9 do not show message types, because that version has none.
+    "{version: 5.5.0, topics: [{name: steps, type: fifo}, {name: events}]}",
+    "external: {type: loadBalancer}",
+    "external: {type: loadBalancer, domain: mq.example.com}",
+    "external: {type: loadBalancer, loadBalancer: {addresses: {rocketmq-broker-0: 10.1.0.1, rocketmq-broker-1: 10.1.0.2, rocketmq-broker-2: 10.1.0.3}}}",
+    "external: {loadBalancer: {sourceRanges: [203.0.113.0/24], trafficPolicy: Local}}",
+    "external: {advertise: name}",
+    "external: {advertise: name, domain: mq.example.com}",
+];
+
+/// Patches, each with the example that it is tried on and the verdicts there.
+const PATCHES: &[(&str, &str, &str)] = &[
+    ("{kind: Service, name: rocketmq-namesrv-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
+    ("{kind: Service, name: rocketmq-broker-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
+    ("{kind: Service, name: rocketmq-controller-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "may may no"),
+    (
+        "{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {template: {spec: {dnsPolicy: null}}}}",
+        "host-network",
+        "may may may",
+    ),
+    ("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}", "minimal", "no no no"),
+    ("{kind: StatefulSet, name: rocketmq-namesrv}, merge: {spec: {replicas: 2}}", "by-address", "yes yes yes"),
+    ("{kind: NetworkPolicy, name: rocketmq-broker}, merge: {spec: {ingress: null}}", "accounts", "no no no"),
+    ("{kind: NetworkPolicy, name: rocketmq-proxy}, merge: {spec: {ingress: null}}", "accounts", "yes yes no"),
+    ("{kind: NetworkPolicy, name: rocketmq-controller}, merge: {spec: {ingress: null}}", "accounts", "may may may"),
+    ("{kind: Service, name: rocketmq-proxy}, merge: {spec: {type: ClusterIP}}", "proxies", "yes yes no"),
+    ("{kind: Service, name: rocketmq-proxy}, merge: {spec: {externalTrafficPolicy: Local}}", "proxies", "yes yes may"),
+    ("{kind: Service, name: rocketmq-broker-1}, merge: {spec: {type: ClusterIP}}", "by-address", "may may no"),
+    ("{kind: Service, name: rocketmq-namesrv-0}, merge: {spec: {type: ClusterIP}}", "by-address", "yes yes yes"),
+    (
+        "{kind: Service, name: rocketmq-namesrv-0}, merge: {spec: {ports: [{port: 9876, nodePort: 31000}]}}",
+        "by-address",
+        "yes yes yes",
+    ),
+    (
+        "{kind: Service, name: rocketmq-namesrv}, merge: {spec: {loadBalancerSourceRanges: [10.0.0.0/8]}}",
+        "load-balancers",
+        "yes yes yes",
+    ),
+];
+
+pub(crate) fn example(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/examples/{name}.yaml", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn examples() -> Vec<String> {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/examples")).unwrap();
+    let mut all: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+    all.sort();
+    all
+}
+
+/// Returns `None` for values that do not render.
+pub(crate) fn render(values: &str) -> Option<String> {
+    let manifests = load(values, |sources, inputs, release| pipeline::render(sources, inputs, release, &[])).value?;
+    Some(manifests.objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n"))
+}
+
+fn merge(base: &mut Value, change: Value) {
+    match (base, change) {
+        (Value::Mapping(base), Value::Mapping(change)) => {
+            change.into_iter().for_each(|(key, value)| merge(base.entry(key).or_insert(Value::Null), value));
+        }
+        (base, change) => *base = change,
+    }
+}
+
+fn mutated(values: &str, changes: &[&str]) -> String {
+    let mut values = serde_yaml::from_str(values).unwrap();
+    for change in changes {
+        merge(&mut values, serde_yaml::from_str(change).unwrap());
+    }
+    serde_yaml::to_string(&values).unwrap()
+}
+
+fn patch(text: &str) -> String {
+    format!("patches: [{{target: {text}}}]")
+}
+
+/// Returns everything that must agree, line by line. Reasons may differ: for values they name fields of the values.
+fn answers(connectivity: &Connectivity) -> Vec<String> {
+    let access = &connectivity.access;
+    let mut lines = vec![summary(connectivity)];
+    lines.push(format!("{:?}", (&access.release, &access.cluster_name, &access.cluster_domain, &access.topic)));
+    lines.push(format!("{:?}", (access.has_accounts, access.tls, access.has_toolbox)));
+    lines.extend(addresses(access).into_iter().map(|address| address.inside));
+    for position in POSITIONS {
+        let reach = connectivity.answer(position).reach;
+        lines.push(format!("{position:?} {:?} {}", reach.verdict, reach.is_unsure));
+        lines.extend(reach.name_servers);
+        lines.extend(reach.connections.iter().chain(&reach.grpc).map(|one| format!("{}:{}", one.host, one.port)));
+        for language in ["java", "go", "python"].map(|word| code::language(word).unwrap()) {
+            let files = code::program(connectivity, language, position).value;
+            lines.push(format!("{} {}", language.word, files.is_some()));
+        }
+    }
+    lines
+}
+
+/// Checks the property; returns false if the values do not render.
+fn check(values: &str) -> bool {
+    let Some(manifests) = render(values) else { return false };
+    let (declared, discovered) = (connectivity(values), connectivity(&manifests));
+    let (want, got) = (answers(&declared), answers(&discovered));
+    let is_placeholder = |line: &&String| line.starts_with("NODE:") || line.starts_with("LOAD-BALANCER:");
+    let name_server_ports: Vec<u32> = (declared.access.endpoints.iter())
+        .filter_map(|one| one.outside.as_ref().filter(|_| one.role == Role::NameServer).map(|outside| outside.port))
+        .collect();
+    let is_at_any_node = |line: &String| {
+        let mut nodes = declared.access.nodes.iter();
+        nodes.any(|node| name_server_ports.iter().any(|port| *line == format!("{}:{port}", *node.address)))
+    };
+    for (want, got) in want.iter().zip(&got) {
+        let has_same_port =
+            (is_placeholder(&got) || is_at_any_node(got)) && want.rsplit(':').next() == got.rsplit(':').next();
+        assert!(want == got || has_same_port, "{values}\nvalues:    {want}\nmanifests: {got}");
+    }
+    assert_eq!(want.len(), got.len(), "{values}");
+    // A program for a blocked route still has the addresses that the answers leave out.
+    let external = |one: &Connectivity| -> Vec<String> {
+        let dialled = addresses(&one.access).into_iter().filter(|address| address.component != "console");
+        dialled.filter_map(|address| Some(address.node?.address)).collect()
+    };
+    if want == got && external(&declared) == external(&discovered) {
+        for position in POSITIONS {
+            let java = |one| code::program(one, code::language("java").unwrap(), position).value;
+            assert_eq!(java(&declared), java(&discovered), "{values}");
+        }
+        let lines = |one: &Connectivity| hosts::lines(&one.access, hosts::Os::Linux, hosts::Form::Lines).ok();
+        assert!(lines(&discovered).is_none_or(|text| Some(text) == lines(&declared)), "{values}");
+    }
+    true
+}
+
+#[test]
+fn examples_agree_and_raise_no_alarm() {
+    for example in examples() {
+        for values in [example.clone(), mutated(&example, &["networkPolicy: {enabled: true}"])] {
+            assert!(check(&values), "{values}");
+            let verdicts = summary(&connectivity(&values));
+            assert!(verdicts.starts_with("yes") && !verdicts.contains("may"), "{verdicts}\n{values}");
+        }
+    }
+}
+
+#[test]
+fn each_mutation_agrees() {
+    for mutation in MUTATIONS {
+        let rendered = ["minimal", "by-address"].map(|name| check(&mutated(&example(name), &[mutation])));
+        assert!(rendered.contains(&true) || mutation.contains("sourceRanges"), "{mutation} never renders");
+    }
+}
+
+#[test]
+fn patches_change_the_answer_for_values() {
+    for (text, name, want) in PATCHES {
+        let values = mutated(&example(name), &[&patch(text)]);
+        assert!(check(&values), "{text} does not render");
+        assert_eq!(summary(&connectivity(&values)), *want, "{text}");
+    }
+    let moved = PATCHES.iter().find(|(text, ..)| text.contains("31000")).unwrap().0;
+    let answer = connectivity(&mutated(&example("by-address"), &[&patch(moved)])).answer(POSITIONS[3]);
+    assert_eq!(answer.reach.name_servers, ["192.168.1.176:31000", "192.168.1.177:30002", "192.168.1.178:30003"]);
+}
+
+#[test]
+fn values_that_do_not_render_are_unsure() {
+    let values = patch("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
+    assert!(!load(&values, pipeline::connectivity).diagnostics.has_errors());
+    assert_eq!(summary(&connectivity(&values)), "may may no");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, max_shrink_iters: 20, ..ProptestConfig::default() })]
+
+    #[test]
+    fn combinations_agree(
+        example in select(examples()),
+        changes in subsequence(MUTATIONS, 0..4),
+        patched in proptest::option::of(select(PATCHES)),
+    ) {
+        let patch = patched.map(|(text, ..)| patch(text));
+        let mut all: Vec<&str> = changes;
+        all.extend(patch.as_deref());
+        check(&mutated(&example, &all));
+    }
+}

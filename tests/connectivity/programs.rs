@@ -1,0 +1,60 @@
+//! Client programs for manifests: what they keep, and which assumptions get a warning.
+
+use rmq::clients::{code, hosts};
+use rmq::cluster::reach::Position;
+use rmq::diagnostic::{Diagnostic, code as codes};
+
+use crate::parity::{example, render};
+use crate::{CLUSTER, connectivity, edited};
+
+/// Returns the Java program for the same namespace, and its warnings.
+fn java(text: &str) -> (String, Vec<String>) {
+    let report = code::program(&connectivity(text), code::language("java").unwrap(), Position::SameNamespace);
+    let warnings = report.diagnostics.iter().map(|warning| warning.message.clone()).collect();
+    (report.value.unwrap().into_iter().map(|file| file.text).collect(), warnings)
+}
+
+#[test]
+fn rendered_manifests_keep_credentials_tls_and_names() {
+    let values = example("accounts") + "clusterName: shop\ndns: {clusterDomain: k8s.example}\n";
+    let (program, warnings) = java(&render(&values).unwrap());
+    for want in ["RMQ_SECRET_KEY", "RMQ_CA", "-c shop", ".mq.svc.k8s.example:9876", "\"orders\""] {
+        assert!(program.contains(want), "{want}");
+    }
+    assert_eq!(warnings, [""; 0]);
+}
+
+#[test]
+fn other_manifests_keep_credentials_and_tls() {
+    let (plain, _) = java(CLUSTER);
+    assert!(!plain.contains("RMQ_SECRET_KEY") && !plain.contains("RMQ_CA"));
+    let tls = "env:\n        - {name: JAVA_OPT_EXT, value: -Xmx1g -Dtls.server.mode=enforcing}";
+    let (secured, _) = java(&edited(CLUSTER, &[("brokerId=0", "aclEnable=true"), ("env:", tls)]));
+    assert!(secured.contains("RMQ_SECRET_KEY") && secured.contains("RMQ_CA"));
+}
+
+#[test]
+fn each_assumption_gets_a_warning() {
+    let known = CLUSTER.replace("namesrv:9876", "namesrv.mq.svc.cluster.local:9876");
+    let deny = "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {}\n";
+    let cases: [(String, &[&str]); 5] = [
+        (known.clone(), &[]),
+        (CLUSTER.to_owned(), &["cluster domain"]),
+        (edited(&known, &[("env:", "envFrom: [{secretRef: {name: more}}]\n        env:")]), &["TLS is optional"]),
+        (edited(&known, &[("kind: ConfigMap", "kind: Secret")]), &["ACL is off", "cluster domain", "may be unable"]),
+        (known.clone() + deny, &["cannot connect"]),
+    ];
+    for (text, want) in cases {
+        let (_, warnings) = java(&text);
+        let is_expected =
+            warnings.len() == want.len() && warnings.iter().zip(want).all(|(got, want)| got.contains(want));
+        assert!(is_expected, "{want:?}: {warnings:?}");
+    }
+}
+
+#[test]
+fn hosts_lines_are_refused_without_the_addresses_of_nodes() {
+    let access = connectivity(&render(&example("three-nodes")).unwrap()).access;
+    let error = hosts::lines(&access, hosts::Os::Linux, hosts::Form::Lines).unwrap_err();
+    assert_eq!(error.iter().map(|found: &Diagnostic| found.code).collect::<Vec<_>>(), [codes::NODE_WITHOUT_ADDRESS]);
+}

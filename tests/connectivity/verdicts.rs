@@ -1,0 +1,163 @@
+//! Verdicts for manifests, each as `SAME-NAMESPACE OTHER-NAMESPACE OUTSIDE`.
+
+use rmq::cluster::reach::Position;
+use rmq::output::reach::{answer_json, answer_text};
+use rmq::settings::Language;
+
+use crate::{CLUSTER, connectivity, edited, summary};
+
+fn policy(name: &str, spec: &str) -> String {
+    format!("---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: {name}}}\nspec: {spec}\n")
+}
+
+/// The cluster with node ports for the name server and for both brokers.
+fn exposed() -> String {
+    let service = |ordinal: u16| {
+        let port = 30911 + 10 * ordinal;
+        format!(
+            "---\napiVersion: v1\nkind: Service\nmetadata: {{name: out-{ordinal}, namespace: mq}}\nspec:\n  type: NodePort # {ordinal}\n  \
+             selector: {{statefulset.kubernetes.io/pod-name: broker-{ordinal}}}\n  ports: [{{port: {port}, nodePort: {port}}}]\n"
+        )
+    };
+    let edits = [
+        ("  ports: [{port: 9876,", "  type: NodePort # namesrv\n  ports: [{nodePort: 30876, port: 9876,"),
+        ("brokerId=0", "brokerId=0\n    brokerIP1=192.0.2.1\n    listenPort=30911"),
+        ("brokerId=1", "brokerId=1\n    brokerIP1=192.0.2.2\n    listenPort=30921"),
+    ];
+    edited(CLUSTER, &edits) + &service(0) + &service(1)
+}
+
+#[track_caller]
+fn check(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
+    let wrong = cases.into_iter().filter_map(|(name, text, want)| {
+        let got = summary(&connectivity(&text));
+        (got != want).then(|| format!("{name}: want `{want}`, got `{got}`"))
+    });
+    assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn ingress_rules_follow_kubernetes() {
+    let cases = [
+        ("[]", "no no no"),
+        ("[{}]", "yes yes no"),
+        ("[{from: [], ports: []}]", "yes yes no"),
+        ("[{from: [{podSelector: {}}]}]", "yes no no"),
+        ("[{from: [{namespaceSelector: {}}]}]", "yes yes no"),
+        ("[{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: mq}}}]}]", "yes no no"),
+        ("[{from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {team: a}}}]}]", "yes only no"),
+        (
+            "[{from: [{podSelector: {matchLabels: {app: broker}}}, {podSelector: {matchLabels: {mq: user}}}]}]",
+            "only no no",
+        ),
+        ("[{from: [{podSelector: {matchLabels: {mq: user}}}]}]", "no no no"),
+        ("[{from: [{namespaceSelector: {matchLabels: {team: a}}}]}]", "may may no"),
+        ("[{from: [{ipBlock: {cidr: 10.0.0.0/8}}]}]", "may may no"),
+        ("[{ports: [{port: 9876}, {port: 10909, endPort: 10912}]}]", "yes yes no"),
+        ("[{ports: [{port: 9876}, {port: 10909, endPort: 10910}]}]", "no no no"),
+        ("[{ports: [{port: main}]}, {from: [{podSelector: {}}]}]", "yes yes no"),
+        ("[{ports: [{port: other}]}, {from: [{podSelector: {}}]}]", "yes no no"),
+        ("[{ports: [{protocol: UDP}]}]", "no no no"),
+        ("[{ports: [{protocol: TCP}]}]", "yes yes no"),
+        // Clients get through, but the slave cannot replicate.
+        ("[{ports: [{port: main}]}]", "may may no"),
+    ];
+    check(cases.map(|(rules, want)| {
+        (rules.to_owned(), CLUSTER.to_owned() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")), want)
+    }));
+}
+
+#[test]
+fn policies_add_up_and_apply_only_to_what_they_select() {
+    let deny = policy("deny", "{podSelector: {}}");
+    let egress = |rules: &str| policy("out", &format!("{{podSelector: {{}}, policyTypes: [Egress], egress: {rules}}}"));
+    let cases = [
+        (deny.clone() + &policy("allow", "{podSelector: {}, ingress: [{}]}"), "yes yes no"),
+        (policy("deny", "{podSelector: {}, ingress: [{}]}") + &deny, "no no no"),
+        (deny.replace("name: deny", "name: deny, namespace: other"), "yes yes no"),
+        (policy("p", "{podSelector: {matchLabels: {app: web}}}"), "yes yes no"),
+        (policy("p", "{podSelector: {matchExpressions: [{key: app, operator: In, values: [namesrv]}]}}"), "no no no"),
+        (policy("p", "{podSelector: {matchLabels: {apps.kubernetes.io/pod-index: '1'}}}"), "may may no"),
+        (policy("p", "{podSelector: {}, egress: [{}]}"), "no no no"),
+        (egress("[{}]"), "yes yes no"),
+        (egress("[]"), "no no no"),
+        (egress("[{to: [{podSelector: {}}]}]"), "no no no"),
+        (egress("[{to: [{podSelector: {}}]}, {ports: [{port: 53, protocol: UDP}]}]"), "yes yes no"),
+        (
+            "---\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: c}\nspec: {}\n".to_owned(),
+            "may may no",
+        ),
+    ];
+    check(cases.map(|(policies, want)| (policies.clone(), CLUSTER.to_owned() + &policies, want)));
+}
+
+#[test]
+fn services_and_addresses_inside_are_checked() {
+    let cases = [
+        ("brokerId=0", "brokerId=0", "yes yes no"),
+        ("  selector: {app: namesrv}", "  selector: {app: nameserver}", "no no no"),
+        ("targetPort: 9876", "targetPort: 9877", "no no no"),
+        ("targetPort: 9876", "targetPort: main", "yes yes no"),
+        ("targetPort: 9876", "targetPort: 9876, protocol: UDP", "no no no"),
+        ("{port: 9876,", "{port: 80,", "no no no"),
+        ("  ports: [{port: 9876", "  internalTrafficPolicy: Local\n  ports: [{port: 9876", "may may no"),
+        ("kind: Service", "kind: Secret", "no no no"),
+        ("replicas: 1", "replicas: 3", "may may no"),
+        ("replicas: 1", "replicas: 0", "no no no"),
+        ("replicas: 2", "replicas: 0", "no no no"),
+        ("spec:\n  replicas: 2", "status: {replicas: 2}\nspec:\n  replicas: 2", "may may no"),
+        ("spec:\n  replicas: 2", "status: {replicas: 2, readyReplicas: 2}\nspec:\n  replicas: 2", "yes yes no"),
+        ("brokerId=0", "brokerIP1=broker-0.broker.mq.svc.cluster.local", "yes yes no"),
+        ("brokerId=0", "brokerIP1=broker-0.broker.mq", "yes yes no"),
+        ("brokerId=0", "brokerIP1=broker-0.broker", "yes may no"),
+        ("brokerId=0", "brokerIP1=broker-0.brokers.mq.svc", "may may no"),
+        ("brokerId=0", "brokerIP1=broker.mq.svc", "may may no"),
+        ("brokerId=0", "brokerIP1=192.0.2.1", "may may no"),
+        ("[sh, mqbroker, -c, /etc/rocketmq/$(POD_NAME).conf]", "[sh, mqbroker, -c, /tmp/made.conf]", "may may no"),
+    ];
+    check(cases.map(|(old, new, want)| (new.to_owned(), edited(CLUSTER, &[(old, new)]), want)));
+}
+
+#[test]
+fn routes_from_outside_are_checked() {
+    let open = exposed();
+    let balanced = |ranges: &str| format!("type: LoadBalancer\n  loadBalancerSourceRanges: [{ranges}]");
+    let cases = [
+        ("# namesrv", String::new(), "yes yes yes"),
+        ("# namesrv", "\n  externalTrafficPolicy: Local".to_owned(), "yes yes may"),
+        ("# 0", "\n  externalTrafficPolicy: Local".to_owned(), "may may may"),
+        ("type: NodePort # namesrv", balanced("203.0.113.0/24"), "yes yes only"),
+        ("type: NodePort # namesrv", balanced("0.0.0.0/0"), "yes yes yes"),
+        ("type: NodePort # namesrv", "type: ClusterIP".to_owned(), "yes yes no"),
+        ("type: NodePort # 0", balanced("203.0.113.0/24"), "may may only"),
+        ("type: NodePort # 0", "type: LoadBalancer\n  loadBalancerIP: 192.0.2.9".to_owned(), "may may may"),
+        ("type: NodePort # 0", "type: ClusterIP".to_owned(), "may may no"),
+        ("nodePort: 30911", "nodePort: 30900".to_owned(), "may may no"),
+        ("    brokerIP1=192.0.2.2\n", String::new(), "yes yes may"),
+    ];
+    check(cases.map(|(old, new, want)| (format!("{old} -> {new}"), edited(&open, &[(old, &new)]), want)));
+    let cases = [
+        ("[{}]", "yes yes yes"),
+        ("[{from: [{namespaceSelector: {}}]}]", "may may no"),
+        ("[{from: [{namespaceSelector: {}}, {ipBlock: {cidr: 0.0.0.0/0}}]}]", "yes yes yes"),
+        ("[{from: [{namespaceSelector: {}}, {ipBlock: {cidr: 203.0.113.0/24}}]}]", "may may may"),
+    ];
+    check(cases.map(|(rules, want)| {
+        (rules.to_owned(), open.clone() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")), want)
+    }));
+}
+
+#[test]
+fn an_answer_names_the_allowed_clients_and_the_object() {
+    let rules = "[{from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {team: a}}}]}]";
+    let text = CLUSTER.to_owned() + &policy("teams", &format!("{{podSelector: {{}}, ingress: {rules}}}"));
+    let answer = connectivity(&text).answer(Position::OtherNamespace);
+    let want = "Clients in other namespaces: works only from namespaces with `team=a`\n  \
+                a NetworkPolicy allows only these clients.\n  See NetworkPolicy teams.\n";
+    assert!(answer_text(&answer, Language::English).starts_with(want));
+    assert!(answer_text(&answer, Language::Chinese).contains("仅以下来源可以连接：匹配 `team=a` 的命名空间"));
+    let json: serde_json::Value = serde_json::from_str(&answer_json(&answer)).unwrap();
+    assert_eq!(json["verdict"], "works");
+    assert_eq!(json["isUnsure"], true);
+    assert_eq!(json["onlyFrom"], serde_json::json!([{"namespaceSelector": "team=a"}]));
+}
