@@ -30,7 +30,7 @@ pub use charts::in_charts;
 pub use corefile::{MergedCorefile, coredns, merge_corefile};
 pub use expand::SENTINEL;
 pub use lint::{Linted, lint};
-pub use plan::plan;
+pub use plan::{assess, plan};
 pub use post_render::{
     Changed, Expansion, PostRendered, cluster_documents, pass_by, post_render, post_render_config, post_render_in_full,
 };

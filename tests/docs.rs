@@ -237,7 +237,7 @@ fn inside(text: &str) -> impl Iterator<Item = &str> {
 
 #[test]
 fn commands_that_pages_show_run() {
-    for page in ["README.md", "docs/commands.md"] {
+    for (page, least) in [("README.md", 5), ("docs/commands.md", 5), ("docs/plan.md", 2)] {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(page.replace(['/', '.'], "-"));
         let _ = std::fs::remove_dir_all(&folder);
         std::fs::create_dir_all(folder.join("examples")).unwrap();
@@ -257,7 +257,7 @@ fn commands_that_pages_show_run() {
         let shown: Vec<String> =
             parse(&read(&root().join(page))).blocks.into_iter().flat_map(|(_, lines)| lines).collect();
         let ours: Vec<&str> = shown.iter().filter_map(|line| arguments(line)).collect();
-        assert!(ours.len() > 4, "{page} shows {} commands", ours.len());
+        assert!(ours.len() >= least, "{page} shows {} commands", ours.len());
         for line in ours {
             run(&folder, line, page != "README.md");
         }

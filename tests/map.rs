@@ -197,3 +197,16 @@ fn brokers_that_nothing_keeps_apart_are_on_one_node() {
     assert_eq!(values_of(map, "data-node"), ["node 1"]);
     assert!(values_of(map, "data-pod").contains(&"rocketmq-broker-2"));
 }
+
+#[test]
+fn clients_are_not_shown_as_working_without_evidence() {
+    let values = "patches: [{target: {kind: StatefulSet, component: namesrv}, strategic: {spec: {replicas: 0}}}]";
+    assert!(every_look(&picture("{}"))[0].contains(": works"));
+    let unchecked = picture(values);
+    assert!(every_look(&unchecked)[0].contains(": may work") && !every_look(&unchecked)[0].contains(": works"));
+    let mut sources = Sources::default();
+    let input = Input::File(sources.add("values.yaml", values));
+    let connectivity = pipeline::connectivity(&sources, &[input], &RequestedRelease::default()).value.unwrap();
+    let map = &every_look(&unchecked.checked(&connectivity))[0];
+    assert!(!map.contains("may work") && !map.contains(": works"), "{map}");
+}

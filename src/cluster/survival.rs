@@ -17,7 +17,7 @@ use serde::Serialize;
 pub use assessment::Assessment;
 pub(crate) use assessment::{Assumption, Premise};
 pub(crate) use durability::Cause;
-pub(crate) use pause::FAILOVER_TIMERS;
+pub(crate) use pause::{FAILOVER_TIMERS, is_measured};
 pub use setup::Setup;
 pub(crate) use status::{NodeStatus, Shortfall, Status};
 

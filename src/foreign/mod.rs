@@ -106,7 +106,7 @@ pub struct Found {
     pub unmounted: Vec<Place>,
     /// The node ports of the stream, each with its Service.
     pub node_ports: BTreeMap<u16, Identity>,
-    node_volumes: Vec<pinned::NodeVolume>,
+    node_volumes: pinned::NodeVolumes,
     /// By the place of each workload.
     traits: BTreeMap<Place, traits::Traits>,
     live: live::Live,

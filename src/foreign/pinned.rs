@@ -1,29 +1,35 @@
 //! On which node a Pod runs, where manifests name it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::volume::VolumeSource;
+use super::volume::{Volume, VolumeSource};
 use super::{Found, Workload};
 use crate::yaml::{FieldPath, Node};
 
 /// The label by which a node is known.
 pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 
-/// A volume of one node that is reserved for a claim.
-#[derive(Clone, Debug)]
-pub(super) struct NodeVolume {
-    namespace: Option<String>,
-    claim: String,
-    node: String,
-}
+/// The node of each local `PersistentVolume`, by the namespace and name of the PVC that it is reserved for.
+#[derive(Clone, Debug, Default)]
+pub(super) struct NodeVolumes(BTreeMap<String, String>);
 
-impl NodeVolume {
-    /// Reads a `PersistentVolume`.
-    pub(super) fn of(object: &Node) -> Option<Self> {
+impl NodeVolumes {
+    /// Adds a `PersistentVolume`; `None` if it is not reserved, or not on one node.
+    pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
-        let claim = |field| spec.get("claimRef")?.get(field)?.as_str().map(str::to_owned);
+        let claim = |field| spec.get("claimRef")?.get(field)?.as_str();
         let node = only(named(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
-        Some(Self { namespace: claim("namespace"), claim: claim("name")?, node })
+        self.0.entry(format!("{}/{}", claim("namespace").unwrap_or(""), claim("name")?)).or_insert(node);
+        Some(())
+    }
+
+    /// A reservation without a namespace fits any.
+    fn node(&self, namespace: Option<&str>, claim: &str) -> Option<&str> {
+        namespace
+            .into_iter()
+            .chain([""])
+            .find_map(|namespace| self.0.get(&format!("{namespace}/{claim}")))
+            .map(String::as_str)
     }
 }
 
@@ -63,12 +69,13 @@ impl Found {
         if workload.node.is_some() {
             return workload.node.as_deref();
         }
-        let own = workload.volumes.iter().filter(|volume| volume.source == VolumeSource::Claim(None));
-        let claims: Vec<String> = own.map(|volume| format!("{}-{}", volume.name, workload.pod_name(ordinal))).collect();
-        let is_its = |volume: &&NodeVolume| {
-            let is_near = volume.namespace.is_none() || volume.namespace == workload.identity.namespace;
-            is_near && claims.contains(&volume.claim)
+        let claim = |volume: &Volume| match &volume.source {
+            VolumeSource::Claim(name) => {
+                Some(name.clone().unwrap_or_else(|| format!("{}-{}", volume.name, workload.pod_name(ordinal))))
+            }
+            _ => None,
         };
-        self.node_volumes.iter().find(is_its).map(|volume| volume.node.as_str())
+        let mut claims = workload.volumes.iter().filter_map(claim);
+        claims.find_map(|claim| self.node_volumes.node(workload.identity.namespace.as_deref(), &claim))
     }
 }

@@ -52,7 +52,7 @@ fn ready_replicas(status: &Node) -> Option<u32> {
 
 impl Found {
     /// Returns the nodes to which node affinity restricts the Pods by name; none if it does not.
-    pub(super) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
+    pub(crate) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
         self.traits.get(&workload.place).and_then(|traits| traits.allowed_nodes.as_deref()).unwrap_or(&[])
     }
 
@@ -63,7 +63,7 @@ impl Found {
     }
 
     /// Returns true when its Pods run the coordinator of `rmq` with all its features.
-    pub(super) fn has_coordinator(&self, workload: &Workload) -> bool {
+    pub(crate) fn has_coordinator(&self, workload: &Workload) -> bool {
         self.traits.get(&workload.place).is_some_and(|traits| traits.has_coordinator)
     }
 

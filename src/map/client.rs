@@ -26,6 +26,7 @@ pub(super) fn verdict(client: &Client, language: Language) -> String {
         return outage.text(language);
     }
     match client.verdict {
+        _ if client.is_unsure => said::MAY_WORK.text(language).to_owned(),
         Verdict::Works => said::WORKS.text(language).to_owned(),
         Verdict::WorksWithNames if client.names == 1 => said::WORKS_WITH_NAME.text(language).to_owned(),
         Verdict::WorksWithNames => said::WORKS_WITH_NAMES.with(language, &[&client.names.to_string()]),
@@ -47,6 +48,7 @@ pub(super) fn state(client: &Client) -> &'static str {
 /// Returns what its sign says: whoever is cut off for a moment gets through again.
 pub(super) fn signed(client: &Client) -> Verdict {
     match client.outage {
+        None if client.is_unsure => Verdict::WorksWithNames,
         None => client.verdict,
         Some(Outage::Pause(..)) => Verdict::Works,
         Some(Outage::CutOff | Outage::Example | Outage::Doubted) => Verdict::WorksWithNames,

@@ -1,7 +1,8 @@
 //! What a map shows, whoever described the cluster.
 
+use crate::clients::connectivity::Connectivity;
 use crate::cluster::model::Acknowledged;
-use crate::cluster::reach::{Access, Endpoint, Position, Verdict};
+use crate::cluster::reach::{Access, Endpoint, Position, Reach, Verdict};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity};
 use crate::settings::{Language, Said};
@@ -146,6 +147,8 @@ pub(super) struct Groups {
 pub(super) struct Client {
     pub(super) position: Position,
     pub(super) verdict: Verdict,
+    /// True if the verdict depends on something that was not checked, or holds only for some clients.
+    pub(super) is_unsure: bool,
     /// How many names somebody must make resolve.
     pub(super) names: usize,
     /// What it asks or reaches first, and then.
@@ -180,6 +183,12 @@ impl Picture {
             if cluster.has_embedded_controllers() { said::NAME_SERVERS_ELECT } else { said::NAME_SERVERS };
         let rows = [(Role::NameServer, name_servers), (Role::Controller, said::CONTROLLERS)];
         let rows = rows.map(|(role, title)| Row { role, title, pods: pods(role) });
+        // Only the rendered manifests show what these do to clients: see `Self::checked`.
+        let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
+        let unchecked = |position| {
+            let reach = access.reach(position);
+            client(&access, &Reach { is_unsure: reach.is_unsure || is_restricted, ..reach })
+        };
         Self {
             name: cluster.release.name.clone(),
             namespace: Some(cluster.release.namespace.clone()),
@@ -191,10 +200,20 @@ impl Picture {
             rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
             groups: groups(cluster, &pods(Role::Broker)),
             loose: loose(cluster, &access),
-            clients: POSITIONS.map(|position| client(&access, &access.reach(position))).into(),
+            clients: POSITIONS.map(unchecked).into(),
             findings: found.iter().filter(|one| one.severity > Severity::Info && one.path.is_some()).cloned().collect(),
             gone: Vec::new(),
         }
+    }
+
+    /// Returns the picture with the verdicts of `rmq addresses --from`, which checks Services and NetworkPolicies.
+    #[must_use]
+    pub fn checked(mut self, connectivity: &Connectivity) -> Self {
+        for own in &mut self.clients {
+            let checked = client(&connectivity.access, &connectivity.answer(own.position).reach);
+            *own = Client { outage: own.outage, ..checked };
+        }
+        self
     }
 
     /// Returns how many Pods of a row stand beside each other: one a node, or as many as there are.

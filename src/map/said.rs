@@ -59,6 +59,7 @@ pub(super) const NEAR: Said = Said("In their own namespace", "同一命名空间
 pub(super) const OTHER_NAMESPACE: Said = Said("In other namespaces", "其他命名空间");
 
 pub(super) const WORKS: Said = Said("works", "可以连通");
+pub(super) const MAY_WORK: Said = Said("may work", "不确定能否连通");
 pub(super) const WORKS_WITH_NAME: Said = Said("works once one name resolves", "1 个名称能解析后可以连通");
 pub(super) const WORKS_WITH_NAMES: Said = Said("works once {} names resolve", "{} 个名称能解析后可以连通");
 pub(super) const CLOSED: Said = Said("closed", "未开放");

@@ -13,6 +13,7 @@ pub(super) fn client(access: &Access, reach: &Reach) -> Client {
     Client {
         position: reach.position,
         verdict: reach.verdict,
+        is_unsure: reach.is_unsure && reach.verdict != Verdict::Fails,
         names: reach.names.iter().filter(is_told).count(),
         steps: steps(access, reach),
         outage: None,

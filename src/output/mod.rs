@@ -6,6 +6,7 @@
 //! `secret` finds.
 
 pub mod addresses;
+pub mod assessment;
 pub mod concise;
 #[cfg(feature = "cli")]
 pub mod diff;

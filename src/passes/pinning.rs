@@ -28,7 +28,7 @@ pub(super) fn conflict(found: &Found, subject: &Subject<'_>, is_requested: bool)
         Some(say!("{}; list `placement` under `passes` to add anti-affinity anyway", why))
     };
     shared_node(found, &members)
-        .or_else(|| too_few_nodes(subject))
+        .or_else(|| too_few_nodes(found, workload))
         .or_else(|| if is_requested { None } else { possible() })
 }
 
@@ -57,9 +57,8 @@ fn shared_claim(members: &[&Workload]) -> Option<Sentence> {
     Some(say!("Pods of its group share the PVC `{}`, which can bind them to one node", claim))
 }
 
-fn too_few_nodes(subject: &Subject<'_>) -> Option<Sentence> {
-    let nodes = allowed_nodes(subject.spec.at(&FieldPath::from(["affinity", "nodeAffinity", REQUIRED]))?)?;
-    (nodes < usize::try_from(subject.workload.count()).ok()?).then(|| {
+fn too_few_nodes(found: &Found, workload: &Workload) -> Option<Sentence> {
+    (1..usize::try_from(workload.count()).ok()?).contains(&found.allowed_nodes(workload).len()).then(|| {
         say!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
     })
 }
@@ -68,18 +67,4 @@ fn pod_affinity(subject: &Subject<'_>) -> Option<Sentence> {
     let terms = subject.spec.at(&FieldPath::from(["affinity", "podAffinity", REQUIRED]))?.as_sequence()?;
     let is_by_node = |term: &Node| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME);
     terms.iter().any(is_by_node).then(|| say!("its required Pod affinity can bind its Pods to one node"))
-}
-
-/// Returns how many nodes a node affinity allows, if each of its terms lists nodes by name.
-fn allowed_nodes(affinity: &Node) -> Option<usize> {
-    let mut nodes = BTreeSet::new();
-    for term in affinity.items("nodeSelectorTerms") {
-        let lists_nodes = |rule: &&Node| {
-            let text = |field| rule.get(field).and_then(Node::as_str);
-            matches!(text("key"), Some(HOSTNAME | "metadata.name")) && text("operator") == Some("In")
-        };
-        let rule = term.items("matchExpressions").iter().chain(term.items("matchFields")).find(lists_nodes)?;
-        nodes.extend(rule.items("values").iter().filter_map(Node::as_str));
-    }
-    (!nodes.is_empty()).then_some(nodes.len())
 }

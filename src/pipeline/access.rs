@@ -2,6 +2,7 @@
 
 use super::described::{Described, described};
 use super::lint;
+use super::rendered::Stream;
 use crate::clients::connectivity::Connectivity;
 use crate::clients::discovery;
 use crate::cluster::reach::Access;
@@ -55,8 +56,7 @@ fn from_values(cluster: &Cluster) -> Report<Connectivity> {
 }
 
 fn discover_rendered(objects: &[Rendered]) -> (Found, Vec<Node>) {
-    let mut sources = Sources::new();
-    let file = sources.add("", objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n"));
+    let Stream { sources, file, .. } = Stream::new(objects);
     discover(&sources, &[file])
 }
 
@@ -82,10 +82,6 @@ fn left_out(found: &Found, part: &Part) -> Option<Diagnostic> {
 fn no_broker() -> Diagnostics {
     let message = "these manifests have no broker whose addresses are known";
     Diagnostic::error(code::NOT_THERE, message).help("give the manifests of the brokers too").into()
-}
-
-pub(super) fn of_manifests(found: &Found, _: Access) -> Result<Access, Diagnostics> {
-    discovery::access(found, &[], None).ok_or_else(no_broker)
 }
 
 /// Findings about addresses do not keep anybody from the answer.

@@ -1,65 +1,122 @@
-//! What a change does, whoever describes the cluster before and after it.
+//! `plan`: turns both descriptions of a cluster into manifests, and compares them.
 
 use super::described::manifests;
-use crate::cluster::RequestedRelease;
+use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
 use crate::documents;
-use crate::foreign::is_rendered;
-use crate::plan::{self, Plan, Side};
+use crate::passes::Config;
+use crate::plan::{self, Assessment, Plan, Side};
 use crate::source::{SourceId, Sources};
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node};
 
-/// Returns what comes of a change from one description of a cluster to another: values, or manifests of anyone.
+/// The name of a cluster whose values give none.
+const DEFAULT_NAME: &str = "rocketmq";
+
+/// Returns the effects of a change from one description of a cluster to another: values, or manifests of any chart.
 ///
 /// # Diagnostics
 /// Those of [`super::render()`] for values; RMQ064 when the two have nothing in common.
 pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
-    read(sources, old, new, release).into()
+    assess(sources, old, new, release).map(|assessment| assessment.plan)
 }
 
-fn read(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Plan, Diagnostics> {
-    let files = |input: &Input| manifests(sources, std::slice::from_ref(input));
-    let (before, after) = (files(old)?, files(new)?);
-    // Values say nothing of where they are: manifests of the same cluster do.
-    let named = before.iter().chain(&after).find_map(|file| release_of(sources, *file));
+/// As [`plan()`], with the evidence for the result.
+///
+/// # Diagnostics
+/// Those of [`plan()`].
+pub fn assess(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Assessment> {
+    compare(sources, old, new, release).into()
+}
+
+/// Where the manifests of one side are.
+enum Manifests {
+    Given(SourceId),
+    Rendered(SourceId),
+}
+
+fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Assessment, Diagnostics> {
+    let stream = |input: &Input| manifests(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
+    let (before, after) = (stream(old)?, stream(new)?);
+    // Values rarely name their cluster and namespace, but the manifests on the other side do.
+    let deployed = before.xor(after).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
     let release = RequestedRelease {
-        name: release.name.clone().or_else(|| named.as_ref()?.name.clone()),
-        namespace: release.namespace.clone().or_else(|| named.as_ref()?.namespace.clone()),
+        name: release.name.clone().or(deployed.name),
+        namespace: release.namespace.clone().or(deployed.namespace),
         ..release.clone()
     };
     let mut rendered = Sources::new();
-    let mut add = |input: &Input| {
-        let report = super::render(sources, std::slice::from_ref(input), &release, &[]);
-        let manifests = report.value.ok_or(report.diagnostics)?;
-        let texts: Vec<&str> = manifests.objects.iter().map(|object| object.text.as_str()).collect();
-        Ok::<SourceId, Diagnostics>(rendered.add("", texts.join("---\n")))
+    let before = render(sources, old, before, &release, &mut rendered)?;
+    let after = render(sources, new, after, &release, &mut rendered)?;
+    let side = |manifests: Manifests, desired: Option<&Side<'_>>| match manifests {
+        Manifests::Given(file) => Side::read_within(sources, &[file], desired),
+        Manifests::Rendered(file) => Side::read_within(&rendered, &[file], desired),
     };
-    let before = if before.is_empty() { (true, vec![add(old)?]) } else { (false, before) };
-    let after = if after.is_empty() { (true, vec![add(new)?]) } else { (false, after) };
-    let side = |(is_rendered, files): &(bool, Vec<SourceId>)| {
-        Side::read(if *is_rendered { &rendered } else { sources }, files)
-    };
-    let (old, new) = (side(&before)?, side(&after)?);
+    let new = side(after, None)?;
+    let old = side(before, Some(&new))?;
     if !old.has_servers() || !new.has_servers() || !old.meets(&new) {
         let message = "these two do not describe the same cluster, so nothing can be said about a change";
         let help = "give the manifests or values before and after the change, with the same name of the cluster";
         return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());
     }
-    Ok(plan::plan(&old, &new))
+    Ok(plan::assess(&old, &new))
 }
 
-/// Returns name and namespace of a cluster that `rmq` has rendered.
-fn release_of(sources: &Sources, file: SourceId) -> Option<RequestedRelease> {
-    let documents = documents::split(file, sources.text(file)).ok()?;
-    documents.iter().filter(|document| document.content().contains("rocketmq")).find_map(|document| {
-        let node = document.read().ok()?;
-        documents::objects(&node).into_iter().find_map(|object| {
-            let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
-            let name = object.node.at(&label).and_then(Node::as_str).map(str::to_owned);
-            let is_ours = is_rendered(object.node) && object.identity.kind == "StatefulSet";
-            let namespace = object.identity.namespace.clone();
-            is_ours.then_some(RequestedRelease { name, namespace, helm_namespace: None })
-        })
-    })
+/// Renders values, and expands the `RocketMQCluster` documents in a stream as the post-renderer does.
+fn render(
+    sources: &Sources,
+    input: &Input,
+    stream: Option<SourceId>,
+    release: &RequestedRelease,
+    rendered: &mut Sources,
+) -> Result<Manifests, Diagnostics> {
+    let text = match stream {
+        Some(file) if super::cluster_documents(sources, file).is_empty() => return Ok(Manifests::Given(file)),
+        Some(file) => {
+            let report = super::post_render(sources, file, &Config::default(), release);
+            report.value.ok_or(report.diagnostics)?.texts(sources.text(file)).collect()
+        }
+        None => {
+            let report = super::render(sources, std::slice::from_ref(input), release, &[]);
+            let objects = report.value.ok_or(report.diagnostics)?.objects;
+            objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n")
+        }
+    };
+    Ok(Manifests::Rendered(rendered.add("", text)))
+}
+
+/// Returns the name and namespace of the cluster in a stream that fits the request. Of several, the default name wins.
+///
+/// A cluster is recognised by the name of its first broker group, because Helm overwrites the label `managed-by`.
+fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease) -> Option<RequestedRelease> {
+    let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
+    let fits = |wanted: &Option<String>, found: &Option<String>| wanted.is_none() || wanted == found;
+    let mut first = None;
+    for document in documents::split(file, sources.text(file))
+        .ok()?
+        .iter()
+        .filter(|document| document.content().contains("StatefulSet"))
+    {
+        let Ok(node) = document.read() else { continue };
+        for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == "StatefulSet") {
+            let name = object
+                .node
+                .at(&label)
+                .and_then(Node::as_str)
+                .filter(|name| naming::broker_group(name, 0) == object.identity.name);
+            let release = RequestedRelease {
+                name: name.map(str::to_owned),
+                namespace: object.identity.namespace,
+                helm_namespace: None,
+            };
+            if name.is_some() && fits(&requested.name, &release.name) && fits(&requested.namespace, &release.namespace)
+            {
+                if name == Some(DEFAULT_NAME) {
+                    return Some(release);
+                }
+                first.get_or_insert(release);
+            }
+        }
+    }
+    first
 }

@@ -1,15 +1,16 @@
 //! Manifests of anyone, as whoever draws them wants them: what runs, who comes in, and what is wrong where.
 
-use super::access;
 use super::lint::{Seen, judged};
-use crate::cluster::RequestedRelease;
+use crate::clients::discovery;
+use crate::cluster::Role;
 use crate::cluster::model::{Fault, Model};
 use crate::cluster::reach::Access;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
+use crate::diagnostic::{Diagnostic, Report, code};
 use crate::documents;
 use crate::early_return::only_if;
 use crate::foreign::{ConfigText, FileId, Found, Place};
 use crate::source::{Location, SourceId, Sources};
+use crate::yaml::Node;
 
 /// What manifests tell of a cluster.
 #[derive(Clone, Debug)]
@@ -33,7 +34,7 @@ pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
         return Report::failed(Diagnostic::error(code::NOT_THERE, message));
     }
     let model = Model::of_manifests(&seen.found, sources);
-    let access = entrances(&seen.found, &model, sources);
+    let access = entrances(&seen.found, &model, &seen.texts.trees);
     let faults = seen.done.findings.iter().map(|finding| Fault {
         line: finding.location.map_or(1, |place| line(sources, place)),
         workloads: finding.location.map(|place| owners(&seen, place)).unwrap_or_default(),
@@ -48,12 +49,11 @@ fn line(sources: &Sources, place: Location) -> usize {
 }
 
 /// Who comes in is told by what brokers tell clients, and by the Services before them.
-fn entrances(found: &Found, model: &Model, sources: &Sources) -> Option<Access> {
+fn entrances(found: &Found, model: &Model, trees: &[Node]) -> Option<Access> {
     let is_told = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !found.services.is_empty();
     only_if(is_told)?;
-    let plain = super::known(sources, &[], &RequestedRelease::default()).value?;
-    let told: Result<Access, Diagnostics> = access::of_manifests(found, Access::from(&plain));
-    told.ok().filter(|access| access.endpoints.iter().any(|end| end.role == crate::cluster::Role::Broker))
+    let access = discovery::access(found, trees, None)?;
+    access.endpoints.iter().any(|end| end.role == Role::Broker).then_some(access)
 }
 
 /// Returns the workloads that the object at a place belongs to.

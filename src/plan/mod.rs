@@ -1,172 +1,160 @@
-//! What a change does to a cluster that runs: manifests as they are, and as they will be → what comes of it.
+//! Predicts what a change does to a running cluster, from the manifests before and after it.
 //!
-//! **Invariant:** nothing is guessed. What the API server refuses and what restarts, Kubernetes says of each kind; what becomes
-//! of messages, the brokers' files and volumes say, and what was measured. What neither tells is listed as unknown.
+//! 1. `side` reads each set of manifests, and `comparison` pairs their objects.
+//! 2. `diff` lists the changed fields of each pair, as server-side apply would.
+//! 3. The tables in `objects`, `workload` and `config` give each change a verdict: harmful, harmless or not assessed.
+//! 4. `rollout` and `routing` assess the transition, and `outcome` reports what is worse afterwards.
+//!
+//! **Invariant:** a change is harmless only if a table says so. Every table ends in "not assessed".
 
-mod change;
-mod clients;
-mod kubernetes;
-mod messages;
+mod analysis;
+mod comparison;
+mod config;
+mod defaults;
+mod diff;
+mod json;
+mod ledger;
+mod live;
+mod objects;
+mod outcome;
+mod rejection;
+mod related;
+mod rollout;
+mod routing;
 mod side;
+mod topics;
+mod transition;
+mod verdict;
+mod workload;
 
 use serde::Serialize;
 
-use crate::diagnostic::{Sentence, say};
+use crate::diagnostic::Sentence;
 use crate::words::words;
 
-use side::Comparison;
+use comparison::Comparison;
+use ledger::Ledger;
 pub use side::Side;
 
 words! {
-    /// How bad it is, the least first.
+    /// How harmful an effect is, in ascending order.
     Severity {
-        /// Whoever uses the cluster does not notice.
+        /// Clients are not affected.
         Small = "small",
-        /// Objects stay behind, or count only later.
+        /// Objects are orphaned, or the change takes effect later or never.
         Behind = "behind",
-        /// Clients have to be changed.
+        /// Some clients must be changed.
         Clients = "clients",
-        /// Servers restart one after another.
+        /// Servers restart, or the cluster tolerates fewer failures.
         Restart = "restart",
-        /// Sending stops for a while.
+        /// Clients cannot send or connect, or access control is removed.
         Stop = "stop",
-        /// The API server does not take it.
+        /// The API server rejects the change.
         Refused = "refused",
-        /// Messages stay where nobody reads them.
+        /// Stored messages can no longer be consumed.
         Unread = "unread",
         /// Messages are lost.
         Loss = "loss",
     }
 }
 
-/// One thing that comes of a change.
+/// One consequence of a change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Effect {
-    /// How bad it is.
+    /// How harmful it is.
     pub severity: Severity,
-    /// What happens, as an owner understands it.
+    /// What happens.
     pub message: Sentence,
-    /// The objects to which it happens.
+    /// The affected objects.
     pub objects: Vec<String>,
-    /// What was changed in them.
+    /// The changes that cause it.
     pub changes: Vec<String>,
-    /// What to do about it, or before.
+    /// What to do about it.
     pub help: Vec<Sentence>,
-    /// Commands for that.
+    /// Always empty: procedures are in the guides, whose commands the end-to-end tests run.
     pub commands: Vec<String>,
-    /// The guide that leads through it, by its name in docs/guides.
+    /// The file name of the procedure in docs/guides.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub guide: Option<&'static str>,
 }
 
-/// What comes of a change.
+/// The consequences of a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Plan {
-    /// What happens, the worst first.
+    /// The known effects, worst first.
     pub effects: Vec<Effect>,
-    /// How many objects change without any effect of their own.
+    /// How many changed objects no effect names.
     pub changed: usize,
-    /// How many are new.
+    /// How many objects are new.
     pub added: usize,
-    /// How many stay as they are.
+    /// How many objects are unchanged.
     pub same: usize,
-    /// What nobody can tell from these files.
+    /// The changes that are not assessed. Unless this is empty, `effects` may be incomplete.
     pub unknown: Vec<Sentence>,
 }
 
-impl Effect {
-    fn new(severity: Severity, message: impl Into<Sentence>, object: impl Into<String>) -> Self {
-        let (changes, help, commands) = (Vec::new(), Vec::new(), Vec::new());
-        Self { severity, message: message.into(), objects: vec![object.into()], changes, help, commands, guide: None }
-    }
+/// A [`Plan`] with the evidence for it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Assessment {
+    /// The effects and counts.
+    #[serde(flatten)]
+    pub plan: Plan,
+    /// The entries of [`Plan::unknown`], with object, change and reason as separate fields.
+    pub not_assessed: Vec<Remark>,
+    /// The changes that are known to have no effect, apart from a restart that [`Plan::effects`] reports.
+    pub harmless: Vec<Remark>,
+    /// The RocketMQ workloads whose Pods are replaced.
+    pub restarts: Vec<String>,
+    /// How many changed, added or removed objects are unrelated to RocketMQ.
+    pub unrelated: usize,
+    /// Kinds that the live objects do not include, and whose new state is harmless whatever the old one is.
+    pub not_compared: Vec<String>,
+    /// The index of an effect that matters more to clients than the routine restart that ranks first.
+    #[serde(skip)]
+    pub(crate) notable: Option<usize>,
+}
 
-    fn because(self, changes: Vec<String>) -> Self {
-        Self { changes, ..self }
-    }
+/// A change without a known effect: either harmless or not assessed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Remark {
+    /// The kind and name of the object; empty if the remark is about the whole cluster.
+    pub object: String,
+    /// The changed field; empty if the remark is about the whole object.
+    pub change: String,
+    /// Why the change is harmless, or what its effect depends on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<Sentence>,
+}
 
-    fn help(mut self, help: impl Into<Sentence>) -> Self {
-        self.help.push(help.into());
-        self
-    }
-
-    fn command(mut self, command: String) -> Self {
-        self.commands.push(command);
-        self
-    }
-
-    fn guide(self, guide: &'static str) -> Self {
-        Self { guide: Some(guide), ..self }
-    }
-
-    /// Returns true when the same happens to other objects.
-    fn is_like(&self, other: &Self) -> bool {
-        self.severity == other.severity && self.message == other.message && self.guide == other.guide
-    }
-
-    fn join(&mut self, other: Self) {
-        self.objects.extend(other.objects);
-        for change in other.changes {
-            if !self.changes.contains(&change) {
-                self.changes.push(change);
-            }
-        }
-        self.commands.extend(other.commands);
+impl From<Plan> for Assessment {
+    fn from(plan: Plan) -> Self {
+        let remark =
+            |reason: &Sentence| Remark { object: String::new(), change: String::new(), reason: Some(reason.clone()) };
+        Self { not_assessed: plan.unknown.iter().map(remark).collect(), plan, ..Self::default() }
     }
 }
 
-/// An object that the API server refuses stays as it is, whatever else would come of its change.
-fn settled(effects: &[Effect]) -> Vec<Effect> {
-    let is_refused = |effect: &Effect| effect.severity == Severity::Refused;
-    let refused: Vec<String> =
-        effects.iter().filter(|effect| is_refused(effect)).flat_map(|effect| effect.objects.clone()).collect();
-    let is_of = |effect: &Effect, object: &String| !is_refused(effect) && effect.objects.contains(object);
-    let mut settled = Vec::new();
-    for effect in effects {
-        let others = || effects.iter().filter(|other| effect.objects.iter().any(|object| is_of(other, object)));
-        let worst = if is_refused(effect) { others().max_by_key(|other| other.severity) } else { None };
-        settled.push(match worst {
-            // Working around the refusal would do that harm, so no commands are offered.
-            Some(worst) if worst.severity > Severity::Refused => Effect {
-                message: say!("Kubernetes refuses this. If you get around it: {}", worst.message),
-                help: worst.help.clone(),
-                commands: Vec::new(),
-                guide: worst.guide,
-                ..effect.clone()
-            },
-            Some(worst) if worst.severity >= Severity::Restart => {
-                effect.clone().help(say!("After that: {}", worst.message))
-            }
-            _ if !is_refused(effect) && effect.objects.iter().any(|object| refused.contains(object)) => continue,
-            _ => effect.clone(),
-        });
-    }
-    settled
-}
-
-/// Compares a cluster as it is with what it will be.
+/// Compares the current state of a cluster with its desired state.
 pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
-    let sides = Comparison::of(old, new);
-    let mut plan = Plan { unknown: sides.unknown.clone(), added: sides.added.len(), ..Plan::default() };
-    let mut effects = Vec::new();
-    for pair in &sides.both {
-        if pair.changes.is_empty() {
-            plan.same += 1;
-            continue;
-        }
-        let own = kubernetes::effects(&sides, pair);
-        plan.changed += usize::from(own.is_empty());
-        effects.extend(own);
+    assess(old, new).plan
+}
+
+/// As [`plan`], with the evidence for the result.
+pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
+    let restricted = old.restricted_to(new);
+    let sides = Comparison::new(restricted.as_ref().unwrap_or(old), new);
+    let mut ledger = Ledger::default();
+    let mut transition = workload::assess(&sides, &mut ledger);
+    routing::assess(&sides, &mut transition, &mut ledger);
+    objects::assess(&sides, &mut transition, &mut ledger);
+    topics::assess(&sides, &mut ledger);
+    // Live objects and their manifests can be read differently, which is no regression.
+    if ledger.has_differences() {
+        outcome::assess(&sides, &transition, &mut ledger);
     }
-    effects.extend(messages::effects(&sides));
-    effects.extend(clients::effects(&sides));
-    for effect in settled(&effects) {
-        match plan.effects.iter_mut().find(|known| known.is_like(&effect)) {
-            Some(known) => known.join(effect),
-            None => plan.effects.push(effect),
-        }
-    }
-    // Among effects of one severity, those on sending come first, and restarts of other Pods last.
-    let felt = |effect: &Effect| (effect.message.contains("ending "), !effect.message.contains(kubernetes::OTHERS));
-    plan.effects.sort_by_key(|effect| std::cmp::Reverse((effect.severity, felt(effect))));
-    plan
+    rollout::assess(&sides, &transition.rollouts, &mut ledger);
+    ledger.finish()
 }

@@ -1,45 +1,70 @@
-//! One side of a change: the objects of a cluster, and what there is of RocketMQ in them.
+//! One side of a change: its objects, and the RocketMQ servers among them.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::change::{Change, Chosen, compare};
-use crate::cluster::Role;
-use crate::cluster::model::Model;
-use crate::cluster::survival::{self, Loss, Outcome};
-use crate::diagnostic::{Diagnostics, Sentence, say};
-use crate::documents::{self, Document, Identity};
-use crate::foreign::{Entries, Finder, Found, Part, Place, Workload, entries};
-use crate::source::{SourceId, Sources};
-use crate::yaml::{FieldPath, Node};
+use serde_json::Value;
 
-/// Kinds that controllers create, and that users do not apply.
-const MADE: [&str; 6] = ["Pod", "ReplicaSet", "ControllerRevision", "Endpoints", "EndpointSlice", "Event"];
+use super::analysis::Analysis;
+use super::json::Lookup;
+use super::live::{self, Status};
+use super::related::References;
+use crate::cluster::Role;
+use crate::diagnostic::{Diagnostics, Sentence};
+use crate::documents::{self, Identity};
+use crate::foreign::{Finder, Found, Part, Place, Workload};
+use crate::source::{SourceId, Sources};
+use crate::typed;
+use crate::yaml::{self, FieldPath, Node};
 
 /// A cluster, as manifests describe it.
 pub struct Side<'a> {
+    /// The `document` of a place is an index into `objects`.
     pub(super) found: Found,
     pub(super) sources: &'a Sources,
-    objects: Vec<Object>,
-    /// True for what an API server has returned.
-    is_live: bool,
+    pub(super) objects: Vec<Object>,
+    /// True if an API server returned the objects.
+    pub(super) is_live: bool,
+    pub(super) status: Status,
+    /// The kinds in the input, including those of objects that are not compared.
+    pub(super) kinds: BTreeSet<String>,
+    pub(super) analysis: Analysis,
+    /// The input, if it is live and was not restricted to the objects of a desired state.
+    unrestricted: Option<Vec<SourceId>>,
+    /// The indexes of the objects, by [`label`] and also by [`qualified`].
+    index: BTreeMap<String, Vec<usize>>,
+    instances: BTreeSet<String>,
+    namespaces: BTreeSet<String>,
+    /// True if `rmq` rendered some of the objects.
+    has_rendered: bool,
+    references: OnceCell<References>,
 }
 
-/// An object of one side.
+/// One object of a side.
 #[derive(Debug)]
 pub(super) struct Object {
     pub(super) identity: Identity,
     pub(super) place: Place,
-    chosen: Option<Chosen>,
-    /// The instance that it belongs to, where it says so.
-    instance: Option<String>,
+    /// The object without its status, as compact JSON: a tree takes ten times the memory.
+    pub(super) json: Box<str>,
+    /// The first way in which the object violates the schema of its kind.
+    pub(super) schema_error: Option<Sentence>,
 }
 
 impl Object {
-    /// Returns a word that was chosen.
-    pub(super) fn chosen_word(&self, path: &str) -> Option<&str> {
-        self.chosen.as_ref()?.word(path)
+    /// Returns the object as a tree; `null` if it is nested too deeply to be compared.
+    pub(super) fn value(&self) -> Value {
+        serde_json::from_str(&self.json).unwrap_or(Value::Null)
     }
+
+    /// Returns the name under which the plan lists the object.
+    pub(super) fn label(&self) -> String {
+        label(&self.identity.kind, &self.identity.name)
+    }
+}
+
+pub(super) fn label(kind: &str, name: &str) -> String {
+    format!("{kind} {name}")
 }
 
 impl<'a> Side<'a> {
@@ -48,34 +73,100 @@ impl<'a> Side<'a> {
     /// # Errors
     /// What of it cannot be read.
     pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
-        let (mut finder, mut objects, mut is_live) = (Finder::default(), Vec::new(), false);
-        let mut documents: Vec<Document<'_>> = Vec::new();
+        Self::read_within(sources, files, None)
+    }
+
+    /// Reads manifests, leaving out the live objects that applying `desired` would not touch.
+    pub(crate) fn read_within(
+        sources: &'a Sources,
+        files: &[SourceId],
+        desired: Option<&Side<'_>>,
+    ) -> Result<Self, Diagnostics> {
+        let mut side = Self {
+            found: Found::default(),
+            sources,
+            objects: Vec::new(),
+            is_live: false,
+            status: Status::default(),
+            kinds: BTreeSet::new(),
+            analysis: Analysis::default(),
+            unrestricted: None,
+            index: BTreeMap::new(),
+            instances: BTreeSet::new(),
+            namespaces: BTreeSet::new(),
+            has_rendered: false,
+            references: OnceCell::new(),
+        };
+        let (mut finder, mut trees) = (Finder::default(), Vec::new());
         for file in files {
             for document in documents::split(*file, sources.text(*file))? {
-                let node = document.read()?;
-                let number = documents.len();
-                finder.look(number, &document, &node);
-                for object in documents::objects(&node) {
-                    let metadata = |key: &str| object.node.get("metadata").and_then(|metadata| metadata.get(key));
-                    is_live |= metadata("uid").is_some();
-                    let is_owned =
-                        metadata("ownerReferences").is_some() || MADE.contains(&object.identity.kind.as_str());
-                    if is_owned || object.identity.name.is_empty() {
-                        continue;
+                for mut tree in flatten(document.read()?) {
+                    if side.add(&mut tree, desired) {
+                        finder.look(trees.len(), &document, &tree);
+                        trees.push(tree);
                     }
-                    let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
-                    objects.push(Object {
-                        place: Place { document: number, path: object.path.clone() },
-                        chosen: Chosen::of("", object.node),
-                        instance: object.node.at(&label).and_then(Node::as_str).map(str::to_owned),
-                        identity: object.identity,
-                    });
                 }
-                documents.push(document);
             }
         }
-        let found = finder.finish(&mut |number| documents.get(number)?.read().ok());
-        Ok(Self { found, sources, objects, is_live })
+        side.unrestricted = (side.is_live && desired.is_none()).then(|| files.to_vec());
+        side.found = finder.finish(&mut |number| trees.get(number).cloned());
+        side.analysis = Analysis::new(&side.found, sources, trees);
+        Ok(side)
+    }
+
+    /// Returns a live side without the objects of other applications; `None` if it has none.
+    pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
+        Self::read_within(self.sources, self.unrestricted.as_ref()?, Some(desired)).ok()
+    }
+
+    /// Adds an object and removes its status. Returns false for an object that is not compared.
+    fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> bool {
+        let identity = Identity::of(tree);
+        let mut value = serde_json::to_value(&*tree).unwrap_or(Value::Null);
+        let is_live = ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !value.at(field).is_null());
+        self.is_live |= is_live;
+        self.kinds.insert(identity.kind.clone());
+        self.status.observe(&identity, &value);
+        let is_untouched =
+            is_live && desired.is_some_and(|desired| !desired.is_live && !desired.manages(&identity, &value));
+        if identity.kind.is_empty() || is_untouched || live::is_generated(&identity.kind, &value, is_live) {
+            return false;
+        }
+        if let (yaml::Value::Mapping(tree), Some(value)) = (&mut tree.value, value.as_object_mut()) {
+            tree.remove("status");
+            value.remove("status");
+        }
+        if identity.is_kind("", "Secret") {
+            decode_secret(&mut value);
+        }
+        self.instances.extend(instance(&value).map(str::to_owned));
+        self.namespaces.extend(identity.namespace.clone());
+        self.has_rendered |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
+        for key in [label(&identity.kind, &identity.name), qualified(&identity, identity.namespace.as_deref())] {
+            self.index.entry(key).or_default().push(self.objects.len());
+        }
+        let schema_error =
+            if is_live { None } else { typed::check(tree).iter().find_map(|error| error.said.first().cloned()) };
+        let place = Place { document: self.objects.len(), path: FieldPath::root() };
+        self.objects.push(Object { identity, place, json: value.to_string().into(), schema_error });
+        true
+    }
+
+    /// Returns true if applying this side, with pruning, would update or delete a live object.
+    fn manages(&self, identity: &Identity, live: &Value) -> bool {
+        if self.counterpart(identity).is_some() {
+            return true;
+        }
+        let is_elsewhere = identity
+            .namespace
+            .as_ref()
+            .is_some_and(|name| !self.namespaces.is_empty() && !self.namespaces.contains(name));
+        let is_same_instance = instance(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
+        // A PVC inherits the labels of its StatefulSet, and other kinds are often created by hand.
+        let needs_mark = identity.kind == "PersistentVolumeClaim"
+            || (instance(live).is_none()
+                && matches!(identity.kind.as_str(), "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume"));
+        !is_elsewhere && is_same_instance && (!needs_mark || live::was_applied(live))
     }
 
     /// Returns true when there is a server of RocketMQ in it.
@@ -85,131 +176,107 @@ impl<'a> Side<'a> {
 
     /// Returns true when a server has the same kind and name in both.
     pub fn meets(&self, other: &Self) -> bool {
-        let names = |side: &Self| -> BTreeSet<(String, String)> {
-            let workloads = side.found.workloads.iter().map(|workload| &workload.identity);
-            workloads.map(|identity| (identity.kind.clone(), identity.name.clone())).collect()
+        let names = |side: &Self| -> BTreeSet<String> {
+            let mut names = BTreeSet::new();
+            names.extend(
+                side.found.workloads.iter().map(|workload| label(&workload.identity.kind, &workload.identity.name)),
+            );
+            names
         };
         !names(self).is_disjoint(&names(other))
     }
 
-    pub(super) fn workload(&self, place: &Place) -> Option<&Workload> {
-        self.found.workload(self.found.parts_at(place).next()?)
-    }
-
-    /// Returns the broker among the parts of a workload.
-    pub(super) fn broker(&self, workload: &Workload) -> Option<&Part> {
-        self.parts(workload).find(|part| part.role == Role::Broker)
-    }
-
-    /// Returns what the config files of a part set, if that is known.
-    pub(super) fn settings(&self, part: &Part) -> Option<Entries> {
-        entries(&self.found, self.sources, part).ok()
-    }
-
-    pub(super) fn parts(&self, workload: &Workload) -> impl Iterator<Item = &Part> {
-        self.found.parts_of(workload)
-    }
-
-    fn instances(&self) -> BTreeSet<&str> {
-        self.objects.iter().filter_map(|object| object.instance.as_deref()).collect()
-    }
-}
-
-/// An object on both sides, with what is changed.
-pub(super) struct Pair<'a> {
-    pub(super) old: &'a Object,
-    pub(super) new: &'a Object,
-    pub(super) changes: Vec<Change>,
-}
-
-impl Pair<'_> {
-    /// Returns true when its Pods are made anew.
-    pub(super) fn is_restarted(&self) -> bool {
-        self.changes.iter().any(Change::is_in_pods)
-    }
-}
-
-/// The objects of both sides.
-pub(super) struct Comparison<'a> {
-    pub(super) old: &'a Side<'a>,
-    pub(super) new: &'a Side<'a>,
-    pub(super) both: Vec<Pair<'a>>,
-    pub(super) gone: Vec<&'a Object>,
-    pub(super) added: Vec<&'a Object>,
-    pub(super) unknown: Vec<Sentence>,
-    /// The numbers of the pairs by the places of their new objects.
-    numbers: BTreeMap<&'a Place, usize>,
-    during_restart: OnceCell<Option<Outcome>>,
-}
-
-impl<'a> Comparison<'a> {
-    pub(super) fn of(old: &'a Side<'a>, new: &'a Side<'a>) -> Self {
-        let name = |object: &Object| {
-            (object.identity.group().to_owned(), object.identity.kind.clone(), object.identity.name.clone())
+    /// Returns the object of this side that is the same as an object of the other. The last duplicate wins, as in an apply.
+    pub(super) fn counterpart(&self, identity: &Identity) -> Option<&Object> {
+        // Kinds have moved out of the group `extensions`.
+        let is_same_group = |object: &&Object| {
+            let groups = [identity.group(), object.identity.group()];
+            groups.contains(&"extensions") || identity.group() == object.identity.group()
         };
-        let mut by_name: BTreeMap<_, Vec<&Object>> = BTreeMap::new();
-        for object in &new.objects {
-            by_name.entry(name(object)).or_default().push(object);
+        // An object without a namespace is applied to whichever the user chooses.
+        match identity.namespace.as_deref() {
+            None => self.named(&identity.kind, &identity.name).rfind(is_same_group),
+            own => [own, None]
+                .into_iter()
+                .find_map(|namespace| self.indexed(&qualified(identity, namespace)).rfind(is_same_group)),
         }
-        let (mut both, mut gone, mut numbers) = (Vec::new(), Vec::new(), BTreeMap::new());
-        let instances = new.instances();
-        for object in &old.objects {
-            let near = |other: &&&Object| {
-                let (one, other) = (&object.identity.namespace, &other.identity.namespace);
-                one == other || one.is_none() || other.is_none()
-            };
-            if let Some(other) = by_name.get(&name(object)).and_then(|others| others.iter().find(near)) {
-                let mut changes = Vec::new();
-                compare("", object.chosen.as_ref(), other.chosen.as_ref(), &mut changes);
-                // The API server has chosen these, and keeps them.
-                changes.retain(|change| !(old.is_live && change.new.is_none() && is_given(&change.path)));
-                changes.retain(|change| !matches!(change.path.as_str(), "apiVersion" | "metadata.namespace"));
-                numbers.insert(&other.place, both.len());
-                both.push(Pair { old: object, new: other, changes });
-            } else if !old.is_live || object.instance.as_deref().is_some_and(|instance| instances.contains(instance)) {
-                // What an API server returns can belong to somebody else.
-                gone.push(object);
-            }
-        }
-        let kinds: BTreeSet<&str> = old.objects.iter().map(|object| object.identity.kind.as_str()).collect();
-        let is_new = |object: &&Object| !numbers.contains_key(&object.place);
-        let (added, unseen): (Vec<&Object>, Vec<&Object>) = new
-            .objects
+    }
+
+    /// Returns the objects of a kind and name, in any namespace.
+    pub(super) fn named(&self, kind: &str, name: &str) -> impl DoubleEndedIterator<Item = &Object> + use<'_> {
+        self.indexed(&label(kind, name))
+    }
+
+    fn indexed(&self, key: &str) -> impl DoubleEndedIterator<Item = &Object> + use<'_> {
+        self.index.get(key).into_iter().flatten().filter_map(|index| self.objects.get(*index))
+    }
+
+    pub(super) fn has(&self, kind: &str, name: &str) -> bool {
+        self.named(kind, name).next().is_some()
+    }
+
+    /// Returns the RocketMQ workload that an object defines.
+    pub(super) fn workload(&self, object: &Object) -> Option<&Workload> {
+        self.found.workload(self.found.parts_at(&object.place).next()?)
+    }
+
+    pub(super) fn part(&self, workload: &Workload, role: Role) -> Option<&Part> {
+        self.found.parts_of(workload).find(|part| part.role == role)
+    }
+
+    /// Returns the workloads of a role, each with its part.
+    pub(super) fn servers(&self, role: Role) -> impl Iterator<Item = (&Workload, &Part)> {
+        self.found
+            .parts
             .iter()
-            .filter(is_new)
-            .partition(|object| !old.is_live || kinds.contains(object.identity.kind.as_str()));
-        let missing: BTreeSet<&str> = unseen.iter().map(|object| object.identity.kind.as_str()).collect();
-        let unknown = missing.iter().map(|kind| say!("whether a {} changes: the first file has none", kind)).collect();
-        Self { old, new, both, gone, added, unknown, numbers, during_restart: OnceCell::new() }
+            .filter(move |part| part.role == role)
+            .filter_map(|part| Some((self.found.workload(part)?, part)))
     }
 
-    /// Returns a workload of the new side with what it was.
-    pub(super) fn pair(&self, workload: &Workload) -> Option<&Pair<'a>> {
-        self.both.get(*self.numbers.get(&workload.place)?)
+    /// Returns the component label of an object that `rmq` rendered. Helm overwrites `managed-by`, so that label is no evidence.
+    pub(super) fn component<'v>(&self, object: &'v Value) -> Option<&'v str> {
+        let labels = object.at("metadata.labels");
+        let is_rendered = self.has_rendered && labels.field("app.kubernetes.io/name") == "rocketmq";
+        is_rendered.then(|| labels.field("app.kubernetes.io/component").as_str().unwrap_or(""))
     }
 
-    /// Returns what is left while brokers restart: one Pod of each workload is away at the same time.
-    pub(super) fn during_restart(&self) -> Option<&Outcome> {
-        let outcome = || {
-            let restarting =
-                self.workloads().filter(|(old, _, pair)| pair.is_restarted() && self.old.broker(old).is_some());
-            let pods =
-                restarting.map(|(old, ..)| if old.is_stateful() { old.pod_name(0) } else { old.identity.name.clone() });
-            survival::outcome(&Model::of_manifests(&self.old.found, self.old.sources), &Loss::Named(pods.collect()))
-                .ok()
-        };
-        self.during_restart.get_or_init(outcome).as_ref()
-    }
-
-    /// Returns the workloads with a part of RocketMQ on both sides.
-    pub(super) fn workloads(&self) -> impl Iterator<Item = (&'a Workload, &'a Workload, &Pair<'a>)> {
-        self.both
-            .iter()
-            .filter_map(|pair| Some((self.old.workload(&pair.old.place)?, self.new.workload(&pair.new.place)?, pair)))
+    pub(super) fn references(&self) -> &References {
+        self.references.get_or_init(|| References::new(self))
     }
 }
 
-fn is_given(path: &str) -> bool {
-    const GIVEN: [&str; 3] = ["nodePort", "storageClassName", "loadBalancerClass"];
-    GIVEN.iter().any(|name| path.ends_with(name))
+fn qualified(identity: &Identity, namespace: Option<&str>) -> String {
+    format!("{}/{}", namespace.unwrap_or(""), label(&identity.kind, &identity.name))
+}
+
+fn instance(object: &Value) -> Option<&str> {
+    object.at("metadata.labels").field("app.kubernetes.io/instance").as_str()
+}
+
+/// Returns the objects of a document, which may be a list of lists, without copying them.
+fn flatten(document: Node) -> Vec<Node> {
+    let (mut objects, mut pending) = (Vec::new(), vec![document]);
+    while let Some(mut node) = pending.pop() {
+        let yaml::Value::Mapping(fields) = &mut node.value else { continue };
+        match fields.get_mut("items").map(|entry| &mut entry.value.value) {
+            Some(yaml::Value::Sequence(items)) => pending.extend(items.drain(..).rev()),
+            _ => objects.push(node),
+        }
+    }
+    objects
+}
+
+/// Moves `data` to `stringData`, so that both spellings of a Secret compare equal.
+fn decode_secret(secret: &mut Value) {
+    let Some(fields) = secret.as_object_mut() else { return };
+    let mut take =
+        |key: &str| if let Some(Value::Object(map)) = fields.remove(key) { map } else { serde_json::Map::new() };
+    let (mut data, plain) = (take("data"), take("stringData"));
+    for value in data.values_mut() {
+        if let Some(text) = value.as_str().and_then(yaml::base64).and_then(|bytes| String::from_utf8(bytes).ok()) {
+            *value = text.into();
+        }
+    }
+    data.extend(plain);
+    fields.insert("stringData".to_owned(), data.into());
 }

@@ -16,6 +16,7 @@ use crate::diagnostic::Diagnostics;
 use crate::digest;
 use environment::Templates;
 use objects::Object;
+pub(crate) use objects::TOPICS_SCRIPT;
 pub use objects::{UID, deadline};
 pub use shell::shell_word;
 

@@ -139,18 +139,10 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     differences
 }
 
+/// Checks every 11th mutation. With `RMQ_ALL_CASES` set it checks all of them, which takes minutes.
 #[test]
 fn values_and_their_manifests_get_the_same_answer() {
-    assert_same_answers(11);
-}
-
-#[test]
-#[ignore = "takes minutes: cargo test --test rules -- --ignored"]
-fn every_mutation_and_its_manifests_get_the_same_answer() {
-    assert_same_answers(1);
-}
-
-fn assert_same_answers(step: usize) {
+    let step = if std::env::var_os("RMQ_ALL_CASES").is_some() { 1 } else { 11 };
     let mut failures = Vec::new();
     for (values, manifests) in inputs(step) {
         let differences = [lint_differences(&values, &manifests), survival_differences(&values, &manifests)].concat();

@@ -64,9 +64,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 /// Prints the map in the language of the user.
 fn map(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load(matches, session)?;
-    let report = pipeline::known(&session.sources, &session.inputs, &inputs::release(matches, session));
+    let release = inputs::release(matches, session);
+    let report = pipeline::known(&session.sources, &session.inputs, &release);
+    let connectivity = pipeline::connectivity(&session.sources, &session.inputs, &release).value;
     let found = report.diagnostics.clone();
     let cluster = session.take(report)?;
     let look = Look { width: Width::Wide, language: io::language(), is_alone: true };
-    io::write_stdout(&map::svg(&Picture::of(&cluster, &found), look))
+    let picture = connectivity.iter().fold(Picture::of(&cluster, &found), Picture::checked);
+    io::write_stdout(&map::svg(&picture, look))
 }

@@ -19,12 +19,12 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     examples: "\
 Examples:
   git show HEAD:values.yaml | {program} plan - values.yaml
-  kubectl get all,configmap,pvc -n mq -o yaml | {program} plan - values.yaml
-  {program} plan old.yaml new.yaml --fail-on stop      for CI: fail if sending would stop
+  kubectl get all,configmap,pvc,pdb,networkpolicy -n mq -o yaml | {program} plan - values.yaml
+  {program} plan old.yaml new.yaml --fail-on stop --fail-on-unknown      for CI
 
-Both files can be values, or manifests of any chart. The first line is the worst that happens.
+Both files can be values, or manifests of any chart. The first line gives the worst effect, and says if changes are not assessed.
 
-Exit codes: 0 the plan is printed, 1 something at or above `--fail-on` would happen, 2 the files cannot be compared.",
+Exit codes: 0 the plan is printed, 1 `--fail-on` or `--fail-on-unknown` applies, 2 the files cannot be compared.",
     grammar,
     check,
     run,
@@ -43,6 +43,7 @@ fn grammar(command: Command) -> Command {
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         flags::output("FORMAT", &["text", "markdown", "json"], "Output format"),
         flags::choice("fail-on", "SEVERITY", Severity::WORDS, fail),
+        flags::switch("fail-on-unknown", "Exit with 1 if any change is not assessed"),
     ])
 }
 
@@ -60,12 +61,13 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (old, new) = (read("old")?, read("new")?);
     session.inputs = vec![old.clone(), new.clone()];
     let release = inputs::release(matches, session);
-    let plan = session.take(pipeline::plan(&session.sources, &old, &new, &release))?;
-    let limit = text(matches, "fail-on").and_then(Severity::parse);
-    session.is_denied = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit));
+    let assessment = session.take(pipeline::assess(&session.sources, &old, &new, &release))?;
+    let (plan, limit) = (&assessment.plan, text(matches, "fail-on").and_then(Severity::parse));
+    session.is_denied = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
+        || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());
     io::write_stdout(&match text(matches, "output") {
-        Some("json") => output::plan::json(&plan),
-        Some("markdown") => output::plan::markdown(&plan, io::language()),
-        _ => output::plan::text(&plan, io::language()),
+        Some("json") => output::assessment::json(&assessment),
+        Some("markdown") => output::assessment::markdown(&assessment, io::language()),
+        _ => output::assessment::text(&assessment, io::language()),
     })
 }

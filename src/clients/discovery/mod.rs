@@ -23,7 +23,6 @@ pub(crate) use connections::BlockedConnection;
 use super::connectivity::{Assumptions, Connectivity, Effect, Obstacle, Obstacles, POSITIONS};
 use crate::cluster::reach::{Access, Reach};
 use crate::foreign::Found;
-use crate::source::Sources;
 use crate::yaml::Node;
 use obstacles::Checks;
 use policy::Policies;
@@ -66,15 +65,13 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
 }
 
 /// Returns what `rmq addresses --from` answers for each position; `None` if there is no broker.
-#[allow(dead_code, reason = "for `plan`")]
-pub(crate) fn verdicts(found: &Found, _sources: &Sources, trees: &[Node]) -> Option<Vec<Reach>> {
+pub(crate) fn verdicts(found: &Found, trees: &[Node]) -> Option<Vec<Reach>> {
     let connectivity = connectivity(found, trees, None)?;
     Some(POSITIONS.map(|position| connectivity.answer(position).reach).into())
 }
 
 /// Returns the connections between RocketMQ's components that the NetworkPolicies in the input deny, or may deny.
-#[allow(dead_code, reason = "for `plan`")]
-pub(crate) fn blocked_connections(found: &Found, _sources: &Sources, trees: &[Node]) -> Vec<BlockedConnection> {
+pub(crate) fn blocked_connections(found: &Found, trees: &[Node]) -> Vec<BlockedConnection> {
     let topology = Topology::new(found, trees);
     connections::blocked(&topology, &Policies::new(trees, topology.servers.len()))
 }

@@ -3,6 +3,7 @@
 use super::*;
 use crate::documents;
 use crate::foreign::Finder;
+use crate::source::Sources;
 
 const CLUSTER: &str = include_str!("../../../tests/connectivity/cluster.yaml");
 
@@ -17,12 +18,12 @@ fn blocked(text: &str) -> Vec<String> {
         trees.push(tree);
     }
     let found = finder.finish(&mut |number| trees.get(number).cloned());
-    assert_eq!(verdicts(&found, &sources, &trees).map(|all| all.len()), Some(4));
+    assert_eq!(verdicts(&found, &trees).map(|all| all.len()), Some(4));
     let line = |one: BlockedConnection| {
         let mark = if one.is_certain { "" } else { "?" };
         format!("{}>{}:{}{mark}", one.from_role.label(), one.to_role.label(), one.port)
     };
-    blocked_connections(&found, &sources, &trees).into_iter().map(line).collect()
+    blocked_connections(&found, &trees).into_iter().map(line).collect()
 }
 
 fn with_policy(cluster: &str, spec: &str) -> String {

@@ -52,7 +52,7 @@ pub(super) fn median(longest: u32) -> Option<u32> {
 /// Returns true for the measured topology: RocketMQ 5.5 with three brokers per group and three separate controllers.
 ///
 /// The measurement also had the coordinator, which a [`Model`] does not describe.
-pub(super) fn is_measured(model: &Model) -> bool {
+pub(crate) fn is_measured(model: &Model) -> bool {
     let [controllers] = model.controllers.as_slice() else { return false };
     let is_embedded = model.registries.iter().any(|team| team.name == controllers.team.name);
     let is_as_measured = |brokers: &Brokers| {

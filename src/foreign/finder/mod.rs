@@ -11,7 +11,7 @@ use super::files::{Files, TellingFile};
 use super::live::{self, Live};
 use super::network::{Budget, Ingress, Service};
 use super::operated::{OPERATOR, Operated};
-use super::pinned::NodeVolume;
+use super::pinned::NodeVolumes;
 use super::scaler::Scaler;
 use super::traits::Traits;
 use super::volume::{self, Volume, VolumeSource};
@@ -30,7 +30,7 @@ pub struct Finder {
     ingresses: Vec<Ingress>,
     budgets: Vec<Budget>,
     maps: Vec<(Place, Identity)>,
-    node_volumes: Vec<NodeVolume>,
+    node_volumes: NodeVolumes,
     /// The claims that stand by themselves, with what they ask for.
     claims: Claims,
     scalers: Vec<Scaler>,
@@ -83,7 +83,7 @@ impl Finder {
         } else if identity.is_kind("policy", "PodDisruptionBudget") {
             self.budgets.push(Budget::of(identity.clone(), object.node));
         } else if identity.is_kind("", "PersistentVolume") {
-            self.node_volumes.extend(NodeVolume::of(object.node));
+            self.node_volumes.add(object.node);
         } else if identity.is_kind("", "PersistentVolumeClaim") {
             let size = object.node.get("spec").and_then(volume::claimed);
             self.claims.extend(size.map(|size| ((identity.namespace.clone(), identity.name.clone()), size)));

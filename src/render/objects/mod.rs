@@ -38,6 +38,7 @@ use pod::{ContainerFacts, PodFacts};
 pub use smoke_test::deadline;
 pub(in crate::render) use smoke_test::smoke_test;
 pub(in crate::render) use store::CLAIM;
+pub(crate) use topics::SCRIPT as TOPICS_SCRIPT;
 
 /// An object that is about to be rendered.
 pub(in crate::render) struct Object {

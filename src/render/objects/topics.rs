@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostics;
 
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
-const SCRIPT: &str = concat!(
+pub(crate) const SCRIPT: &str = concat!(
     include_str!("../../../templates/remoting.sh"),
     include_str!("../../../templates/request.sh"),
     include_str!("../../../templates/topics.sh")

@@ -13,8 +13,8 @@ use crate::build::{self, Profile};
 
 /// How many objects each side has; four times as many may take a little more than four times the CPU.
 const OBJECTS: [usize; 2] = [500, 2000];
-const MOST_GROWTH: f64 = 4.4;
-const SPAWNS: usize = 5;
+pub(super) const MOST_GROWTH: f64 = 4.4;
+pub(super) const SPAWNS: usize = 5;
 
 /// So long is a list beside a cluster, in bytes, and so many times that is the most memory that `rmq` takes.
 const LIST: usize = 60 << 20;
@@ -23,12 +23,11 @@ const MOST_MEMORY: f64 = 2.0;
 /// Work on so many objects: its name, its input, and the words of the call before the name of the file.
 type Case = (&'static str, fn(usize) -> String, &'static [&'static str]);
 
-const CASES: [Case; 6] = [
+const CASES: [Case; 5] = [
     ("--harden, broker StatefulSets", brokers, &["post-render", "--harden"]),
     ("--harden, the same as one list", list_of_brokers, &["post-render", "--harden"]),
     ("--harden, all in one broker group", one_group, &["post-render", "--harden"]),
     ("lint, all in one broker group", one_group, &["lint"]),
-    ("plan, every broker restarts", stored_brokers, &["plan"]),
     ("20 patches of each StatefulSet", patches, &["render", "-f"]),
 ];
 
@@ -40,13 +39,10 @@ pub fn print() -> Result<bool> {
     for (number, (name, input, words)) in CASES.into_iter().enumerate() {
         let call = |objects: usize| -> Result<Subject> {
             let file = file(&format!("{number}-{objects}"), &input(objects))?;
-            let earlier =
-                || self::file(&format!("{number}-{objects}-before"), &input(objects).replace(":4.9.7", ":4.9.6"));
-            let before = (words == ["plan"]).then(earlier).transpose()?;
             let rmq = rmq.clone();
             let call = move || {
                 let mut command = Command::new(&rmq);
-                command.args(words).args(&before).arg(&file);
+                command.args(words).arg(&file);
                 command
             };
             Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
@@ -68,13 +64,13 @@ fn memory(rmq: &Path) -> Result<bool> {
     Ok(row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MOST_MEMORY))
 }
 
-fn row(name: &str, measured: &str, ratio: f64, most: f64) -> bool {
+pub(super) fn row(name: &str, measured: &str, ratio: f64, most: f64) -> bool {
     let word = if ratio <= most { "met" } else { "MISSED" };
     println!("{name:<34} {measured} {ratio:>7.2}  budget at most {most}: {word}");
     ratio <= most
 }
 
-fn file(name: &str, text: &str) -> Result<PathBuf> {
+pub(super) fn file(name: &str, text: &str) -> Result<PathBuf> {
     let folder = build::target().join("bench").join("scale");
     std::fs::create_dir_all(&folder)?;
     let path = folder.join(name);
@@ -88,7 +84,7 @@ fn brokers(count: usize) -> String {
 }
 
 /// Returns the same with the messages in claims, so that a restart loses none.
-fn stored_brokers(count: usize) -> String {
+pub(super) fn stored_brokers(count: usize) -> String {
     let mount = r#""volumeMounts": [{"name": "data", "mountPath": "/home/rocketmq/store"}, "#;
     let claim = r#""volumeClaimTemplates": [{"metadata": {"name": "data"}}], "replicas""#;
     brokers(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim)

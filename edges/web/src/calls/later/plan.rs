@@ -2,7 +2,7 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
-use rmq::output::plan;
+use rmq::output::assessment;
 use rmq::pipeline;
 use rmq::settings::Language;
 use rmq::source::Sources;
@@ -31,5 +31,5 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Output> 
     let Request { old, new, name, namespace, language } = request;
     let [old, new] = [old, new].map(|file| Input::File(sources.add(file.name, file.text)));
     let release = RequestedRelease { name, namespace, helm_namespace: None };
-    pipeline::plan(sources, &old, &new, &release).map(|done| Output { output: plan::text(&done, language) })
+    pipeline::assess(sources, &old, &new, &release).map(|done| Output { output: assessment::text(&done, language) })
 }

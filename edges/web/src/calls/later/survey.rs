@@ -32,6 +32,7 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     if let Some(survey) = survey.value {
         let picture = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
+        let picture = checked(picture, sources, &inputs);
         let setup = pipeline::setup(sources, &inputs, &RequestedRelease::default()).value;
         return Report::done(told(picture, setup.unwrap_or_else(|| survey.model.into()), look, request.without));
     }
@@ -43,10 +44,19 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     if let Some(cluster) = value {
         let setup = pipeline::setup(sources, &values, &RequestedRelease::default()).value;
         let setup = setup.unwrap_or_else(|| Setup::from(&cluster));
-        return Report::done(told(Picture::of(&cluster, &diagnostics), setup, look, request.without));
+        return Report::done(told(
+            checked(Picture::of(&cluster, &diagnostics), sources, &values),
+            setup,
+            look,
+            request.without,
+        ));
     }
     match Picture::of_config(sources.text(*file), &linted.findings) {
         Some(picture) => Report::done(Response::from(map::svg(&picture, look))),
         None => Report::failed(diagnostics),
     }
+}
+
+fn checked(picture: Picture, sources: &Sources, inputs: &[Input]) -> Picture {
+    pipeline::connectivity(sources, inputs, &RequestedRelease::default()).value.iter().fold(picture, Picture::checked)
 }

@@ -1,0 +1,189 @@
+//! Formats the result of `rmq plan` as text, Markdown or JSON.
+
+use super::{json, one_line};
+use crate::diagnostic::{Sentence, chinese};
+use crate::plan::{Assessment, Effect, Remark, Severity};
+use crate::settings::{Language, Said};
+
+const UNCHANGED: Said = Said("Nothing changes.", "没有任何变化。");
+const UNCHANGED_SO_FAR: Said = Said("Nothing changes in the objects that were compared.", "已比较的对象没有任何变化。");
+const HARMLESS: Said =
+    Said("Nothing restarts, and every change is known to be harmless.", "没有重启，且每项变更都已确认无害。");
+const ONLY_UNRELATED: Said = Said("Nothing changes in RocketMQ's objects.", "RocketMQ 的对象没有任何变化。");
+const ONE_UNKNOWN: Said = Said("1 change is not assessed: its effect is unknown.", "有 1 项变更未评估，其影响未知。");
+const MANY_UNKNOWN: Said =
+    Said("{} changes are not assessed: their effect is unknown.", "有 {} 项变更未评估，其影响未知。");
+const NOT_ASSESSED: Said = Said("Not assessed:", "未评估：");
+const HARMLESS_COUNT: Said =
+    Said("Harmless changes: {} (listed by `-o json`).", "无害的变更：{} 项（可用 `-o json` 列出）。");
+const UNRELATED: Said = Said(
+    "Objects unrelated to RocketMQ that change: {} (not assessed).",
+    "与 RocketMQ 无关且有变化的对象：{} 个（未评估）。",
+);
+const NOT_COMPARED: Said = Said(
+    "Not compared, because the live objects include none: {}. Their new state is harmless.",
+    "以下类型在现有对象中没有出现，因此未比较：{}。它们的新状态无害。",
+);
+const GUIDE: Said = Said("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
+
+/// The most objects or changes that text and Markdown list under one heading. JSON lists all.
+const MAX_LISTED: usize = 10;
+const MAX_NOT_ASSESSED: usize = 50;
+
+fn translated(sentence: &Sentence, language: Language) -> String {
+    let text = (language == Language::Chinese).then(|| chinese::said_in_chinese(sentence)).flatten();
+    one_line(text.as_deref().unwrap_or(sentence))
+}
+
+/// Returns a sentence with a full stop.
+fn sentence(sentence: &Sentence, language: Language) -> String {
+    let text = translated(sentence, language);
+    if text.ends_with(['.', '。']) { text } else { text + language.pick(".", "。") }
+}
+
+/// Returns the first line: the worst effect, and whether the assessment is complete.
+fn summary(assessment: &Assessment, language: Language) -> String {
+    let plan = &assessment.plan;
+    let effects = [plan.effects.first(), assessment.notable.and_then(|index| plan.effects.get(index))];
+    let mut parts: Vec<String> =
+        effects.into_iter().flatten().map(|effect| sentence(&effect.message, language)).collect();
+    let unknown = match assessment.not_assessed.len() {
+        0 => None,
+        1 => Some(ONE_UNKNOWN.text(language).to_owned()),
+        count => Some(MANY_UNKNOWN.with(language, &[&count.to_string()])),
+    };
+    // An unknown effect can be worse than a restart, so it comes first.
+    let is_severe = plan.effects.first().is_some_and(|effect| effect.severity > Severity::Restart);
+    if let Some(unknown) = unknown {
+        parts.insert(if is_severe { parts.len() } else { 0 }, unknown);
+    }
+    if !parts.is_empty() {
+        return parts.join(language.pick(" ", ""));
+    }
+    let text = match plan.changed + plan.added {
+        differences if differences > assessment.unrelated || !assessment.harmless.is_empty() => HARMLESS,
+        _ if assessment.unrelated > 0 => ONLY_UNRELATED,
+        _ if !assessment.not_compared.is_empty() => UNCHANGED_SO_FAR,
+        _ => UNCHANGED,
+    };
+    text.text(language).to_owned()
+}
+
+/// A heading with the lines below it.
+struct Section {
+    heading: String,
+    lines: Vec<String>,
+}
+
+fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
+    let effects = assessment.plan.effects.iter();
+    let mut sections: Vec<Section> = effects
+        .map(|effect| Section { heading: sentence(&effect.message, language), lines: details(effect, language) })
+        .collect();
+    if !assessment.not_assessed.is_empty() {
+        sections.push(Section {
+            heading: NOT_ASSESSED.text(language).to_owned(),
+            lines: not_assessed(&assessment.not_assessed, language),
+        });
+    }
+    sections
+}
+
+fn details(effect: &Effect, language: Language) -> Vec<String> {
+    let more = |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
+    let objects =
+        effect.objects.iter().take(MAX_LISTED).map(|object| one_line(object)).chain(more(effect.objects.len()));
+    let changes =
+        effect.changes.iter().take(MAX_LISTED).map(|change| one_line(change)).chain(more(effect.changes.len()));
+    let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
+    lines.retain(|line| !line.is_empty());
+    lines.extend(changes.map(|change| format!("  {change}")));
+    lines.extend(effect.help.iter().map(|help| sentence(help, language)));
+    lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
+    lines.extend(effect.guide.map(|guide| GUIDE.with(language, &[guide])));
+    lines
+}
+
+fn not_assessed(remarks: &[Remark], language: Language) -> Vec<String> {
+    let (mut lines, mut object) = (Vec::new(), "");
+    for remark in remarks.iter().take(MAX_NOT_ASSESSED) {
+        if remark.object != object && !remark.object.is_empty() {
+            lines.push(one_line(&remark.object));
+        }
+        object = &remark.object;
+        let indent = if object.is_empty() { "" } else { "  " };
+        match (one_line(&remark.change), remark.reason.as_ref().map(|reason| translated(reason, language))) {
+            (change, None) if change.is_empty() => {}
+            (change, Some(reason)) if change.is_empty() => lines.push(format!("{indent}{reason}")),
+            (change, None) => lines.push(format!("{indent}{change}")),
+            (change, Some(reason)) => lines.push(format!("{indent}{change} ({reason})")),
+        }
+    }
+    lines.extend(remarks.len().checked_sub(MAX_NOT_ASSESSED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}")));
+    lines
+}
+
+fn counts(assessment: &Assessment, language: Language) -> Vec<String> {
+    let counts = [(assessment.harmless.len(), HARMLESS_COUNT), (assessment.unrelated, UNRELATED)];
+    let mut lines: Vec<String> = counts
+        .iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, text)| text.with(language, &[&count.to_string()]))
+        .collect();
+    if !assessment.not_compared.is_empty() {
+        lines.push(NOT_COMPARED.with(language, &[&one_line(&assessment.not_compared.join(", "))]));
+    }
+    lines
+}
+
+/// Returns the assessment as text.
+pub fn text(assessment: &Assessment, language: Language) -> String {
+    let (summary, sections) = (summary(assessment, language), sections(assessment, language));
+    let mut paragraphs = Vec::new();
+    if sections.first().is_none_or(|first| first.heading != summary) {
+        paragraphs.push(summary);
+    }
+    for Section { heading, lines } in sections {
+        paragraphs.push(lines.iter().fold(heading, |text, line| text + "\n  " + line));
+    }
+    paragraphs.push(counts(assessment, language).join("\n"));
+    paragraphs.retain(|paragraph| !paragraph.is_empty());
+    paragraphs.join("\n\n") + "\n"
+}
+
+/// Returns the assessment as a comment for a pull request.
+pub fn markdown(assessment: &Assessment, language: Language) -> String {
+    let mark = match assessment.plan.effects.first().map(|effect| effect.severity) {
+        Some(Severity::Refused | Severity::Unread | Severity::Loss) => "🛑",
+        Some(Severity::Restart | Severity::Stop | Severity::Clients | Severity::Behind) => "⚠️",
+        _ if !assessment.not_assessed.is_empty() => "❓",
+        _ => "✅",
+    };
+    let mut paragraphs = vec![format!("{mark} **{}**", escaped(&summary(assessment, language)))];
+    for Section { heading, lines } in sections(assessment, language) {
+        // The fence is longer than any run of backticks in the user's text.
+        let longest = lines.iter().flat_map(|line| line.split(|ch| ch != '`')).map(str::len).max().unwrap_or(0);
+        let fence = "`".repeat(longest.max(2) + 1);
+        paragraphs.push(format!("- {}\n  {fence}text\n  {}\n  {fence}", escaped(&heading), lines.join("\n  ")));
+    }
+    paragraphs.extend(counts(assessment, language).iter().map(|line| escaped(line)));
+    paragraphs.join("\n\n") + "\n"
+}
+
+/// Escapes markup in the user's text. Backticks around names stay.
+fn escaped(text: &str) -> String {
+    text.replace('<', "&lt;").replace('*', "\\*").replace('[', "\\[")
+}
+
+/// Returns JSON: the fields of [`Assessment`], with the worst severity and the first line.
+pub fn json(assessment: &Assessment) -> String {
+    #[derive(serde::Serialize)]
+    struct Answer<'a> {
+        severity: Option<Severity>,
+        summary: String,
+        #[serde(flatten)]
+        assessment: &'a Assessment,
+    }
+    let severity = assessment.plan.effects.first().map(|effect| effect.severity);
+    json::document(&Answer { severity, summary: summary(assessment, Language::English), assessment })
+}

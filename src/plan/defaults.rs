@@ -1,0 +1,105 @@
+//! The values that the API server gives to absent fields of built-in kinds.
+//!
+//! Only real defaults belong here. A field such as `enableServiceLinks` is not defaulted in a Pod template, so writing
+//! its default value restarts the Pods.
+
+use serde_json::Value;
+
+use super::json::{Lookup, scalar};
+
+/// Maps whose keys are chosen by the user, so that none of them has a default.
+const FREE_FORM: [&str; 9] = [
+    "annotations",
+    "binaryData",
+    "data",
+    "labels",
+    "matchLabels",
+    "nodeSelector",
+    "parameters",
+    "selector",
+    "stringData",
+];
+
+/// Returns true for a key of a free-form map, where an empty string differs from an absent key.
+pub(super) fn is_free_form(path: &[&str]) -> bool {
+    matches!(path, [.., map, _] if FREE_FORM.contains(map))
+}
+
+/// Returns the default of the field at `path`. `parent` is the mapping that lacks the field.
+pub(super) fn default(kind: &str, path: &[&str], parent: &Value) -> Option<String> {
+    if is_free_form(path) {
+        return None;
+    }
+    match path {
+        [.., "ports", _, "targetPort"] => scalar(parent.at("port")),
+        [.., "spec", "serviceAccount"] => scalar(parent.at("serviceAccountName")),
+        [.., "spec", "serviceAccountName"] => scalar(parent.at("serviceAccount")),
+        [.., "imagePullPolicy"] => Some(pull_policy(parent.text("image")?).to_owned()),
+        _ => of_object(kind, path).or_else(|| of_pod(path)).map(str::to_owned),
+    }
+}
+
+fn pull_policy(image: &str) -> &'static str {
+    let name = image.rsplit('/').next().unwrap_or(image);
+    if name.ends_with(":latest") || !name.contains([':', '@']) { "Always" } else { "IfNotPresent" }
+}
+
+fn of_object(kind: &str, path: &[&str]) -> Option<&'static str> {
+    let path = path.strip_prefix(&["spec"]).unwrap_or(path);
+    Some(match (kind, path) {
+        ("StatefulSet" | "Deployment", ["replicas"])
+        | ("StatefulSet" | "DaemonSet", ["updateStrategy", "rollingUpdate", "maxUnavailable"])
+        | ("HorizontalPodAutoscaler", ["minReplicas"])
+        | ("Job", ["completions" | "parallelism"]) => "1",
+        (_, ["revisionHistoryLimit"]) => "10",
+        (
+            _,
+            ["minReadySeconds"] | ["ordinals", "start"] | ["updateStrategy", "rollingUpdate", "partition" | "maxSurge"],
+        ) => "0",
+        (_, ["updateStrategy" | "strategy", "type"]) => "RollingUpdate",
+        (_, ["strategy", "rollingUpdate", "maxSurge" | "maxUnavailable"]) => "25%",
+        (_, ["progressDeadlineSeconds"]) => "600",
+        (_, ["podManagementPolicy"]) => "OrderedReady",
+        (_, ["persistentVolumeClaimRetentionPolicy", _] | ["persistentVolumeReclaimPolicy"]) => "Retain",
+        (_, [.., "volumeMode"]) => "Filesystem",
+        (_, ["volumeClaimTemplates", _, "apiVersion"]) => "v1",
+        (_, ["volumeClaimTemplates", _, "kind"]) => "PersistentVolumeClaim",
+        (_, ["paused" | "suspend" | "manualSelector" | "publishNotReadyAddresses" | "immutable"]) => "false",
+        (_, [.., "backoffLimit"]) => "6",
+        (_, ["completionMode"]) => "NonIndexed",
+        (_, ["podReplacementPolicy"]) => "TerminatingOrFailed",
+        ("Secret", ["type"]) => "Opaque",
+        ("Service", ["type"]) => "ClusterIP",
+        ("Service", ["sessionAffinity"]) => "None",
+        ("Service", ["sessionAffinityConfig", "clientIP", "timeoutSeconds"]) => "10800",
+        ("Service", ["externalTrafficPolicy" | "internalTrafficPolicy"]) => "Cluster",
+        ("Service", ["ipFamilyPolicy"]) => "SingleStack",
+        ("Service", ["allocateLoadBalancerNodePorts"]) => "true",
+        ("StorageClass", ["reclaimPolicy"]) => "Delete",
+        ("StorageClass", ["volumeBindingMode"]) => "Immediate",
+        _ => return None,
+    })
+}
+
+fn of_pod(path: &[&str]) -> Option<&'static str> {
+    Some(match path {
+        [.., "ports", _, "protocol"] => "TCP",
+        [.., "spec", "dnsPolicy"] => "ClusterFirst",
+        [.., "spec", "restartPolicy"] => "Always",
+        [.., "spec", "schedulerName"] => "default-scheduler",
+        [.., "spec", "terminationGracePeriodSeconds"] => "30",
+        [.., "terminationMessagePath"] => "/dev/termination-log",
+        [.., "terminationMessagePolicy"] => "File",
+        [.., "hostNetwork" | "hostPID" | "hostIPC" | "stdin" | "tty" | "readOnly"] => "false",
+        [.., "defaultMode"] => "420",
+        [.., "fieldRef", "apiVersion"] => "v1",
+        [.., "divisor" | "initialDelaySeconds" | "hostPort" | "nodePort"] => "0",
+        [.., "httpGet", "scheme"] => "HTTP",
+        [.., "httpGet", "path"] => "/",
+        [.., "timeoutSeconds" | "successThreshold"] => "1",
+        [.., "periodSeconds"] => "10",
+        [.., "failureThreshold"] => "3",
+        [.., "serviceAccountToken", "expirationSeconds"] => "3600",
+        _ => return None,
+    })
+}

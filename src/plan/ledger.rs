@@ -1,0 +1,105 @@
+//! Collects verdicts, merges equal effects and ranks them.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::verdict::Verdict;
+use super::{Assessment, Effect, Remark, Severity};
+use crate::diagnostic::{Sentence, say};
+
+/// Orders effects of equal severity.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    /// The direct consequence of one change.
+    Direct,
+    /// A regression that the comparison of both states found, usually a symptom of a direct consequence.
+    Regression,
+    /// A rolling update of brokers.
+    BrokerRollout,
+    /// A rolling update of other Pods, or objects that are orphaned.
+    Routine,
+}
+
+/// An effect, with the objects and changes that it already lists.
+struct Entry {
+    effect: Effect,
+    rank: Rank,
+    listed: BTreeSet<String>,
+}
+
+#[derive(Default)]
+pub(super) struct Ledger {
+    /// Everything except the effects, which [`Self::finish`] adds.
+    pub(super) result: Assessment,
+    /// The objects that exist on both sides and differ.
+    pub(super) changed: Vec<String>,
+    /// How many objects are removed or could not be compared.
+    pub(super) other_differences: usize,
+    entries: Vec<Entry>,
+    index: BTreeMap<(Severity, Sentence, Option<&'static str>), usize>,
+}
+
+impl Ledger {
+    pub(super) fn has_differences(&self) -> bool {
+        self.changed.len() + self.result.plan.added + self.other_differences > 0
+    }
+
+    /// Records the verdict on one change of an object. `change` is empty for the object as a whole.
+    pub(super) fn record(&mut self, object: &str, change: String, verdict: Verdict) {
+        let remark = |change, reason| Remark { object: object.to_owned(), change, reason };
+        match verdict {
+            Verdict::Harmless(reason) => self.result.harmless.push(remark(change, Some(reason.into()))),
+            Verdict::NotAssessed(reason) => self.result.not_assessed.push(remark(change, reason)),
+            Verdict::Harmful(mut effect) => {
+                effect.changes.push(change);
+                self.add(Rank::Direct, object, *effect);
+            }
+            Verdict::Covered => {}
+        }
+    }
+
+    /// Adds an effect on an object, or merges it into an equal effect on other objects.
+    pub(super) fn add(&mut self, rank: Rank, object: &str, mut effect: Effect) {
+        let changes = std::mem::take(&mut effect.changes);
+        let key = (effect.severity, effect.message.clone(), effect.guide);
+        let number = *self.index.entry(key).or_insert(self.entries.len());
+        if number == self.entries.len() {
+            self.entries.push(Entry { effect, rank, listed: BTreeSet::new() });
+        }
+        let Some(Entry { effect, listed, .. }) = self.entries.get_mut(number) else { return };
+        let mut is_new = |text: &String| !text.is_empty() && listed.insert(text.clone());
+        effect.objects.extend(Some(object.to_owned()).filter(&mut is_new));
+        effect.changes.extend(changes.into_iter().filter(is_new));
+    }
+
+    /// Returns the highest severity so far.
+    pub(super) fn worst(&self) -> Option<Severity> {
+        self.entries.iter().map(|entry| entry.effect.severity).max()
+    }
+
+    pub(super) fn finish(mut self) -> Assessment {
+        self.entries.sort_by_key(|entry| (Reverse(entry.effect.severity), entry.rank));
+        let is_routine = |entry: &Entry| entry.rank >= Rank::BrokerRollout;
+        if self.entries.first().is_some_and(is_routine) {
+            let is_notable = |entry: &Entry| !is_routine(entry) && entry.effect.severity > Severity::Small;
+            self.result.notable = self.entries.iter().position(is_notable);
+        }
+        let named: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
+        self.result.plan.changed = self.changed.iter().filter(|object| !named.contains(object)).count();
+        self.result.plan.unknown = self.result.not_assessed.iter().map(Remark::sentence).collect();
+        self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();
+        self.result
+    }
+}
+
+impl Remark {
+    fn sentence(&self) -> Sentence {
+        let parts = [self.object.as_str(), self.change.as_str()].into_iter().filter(|part| !part.is_empty());
+        let subject = parts.collect::<Vec<_>>().join(": ");
+        match &self.reason {
+            Some(reason) if subject.is_empty() => reason.clone(),
+            Some(reason) => say!("{}: {}", subject, reason),
+            None => subject.into(),
+        }
+    }
+}

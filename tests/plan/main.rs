@@ -1,0 +1,69 @@
+//! What `rmq plan` says about changes of values, of third-party manifests and of live objects.
+
+#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+
+mod live;
+mod manifests;
+mod output;
+mod sweep;
+mod values;
+
+use rmq::cluster::RequestedRelease;
+use rmq::pipeline;
+use rmq::plan::{Assessment, Severity};
+use rmq::settings::Language;
+use rmq::source::Sources;
+use rmq::values::Input;
+
+fn try_assess(old: &str, new: &str) -> Result<Assessment, String> {
+    let mut sources = Sources::new();
+    let [old, new] = [old, new].map(|text| Input::File(sources.add("values.yaml", text)));
+    let report = pipeline::assess(&sources, &old, &new, &RequestedRelease::default());
+    report.value.ok_or_else(|| rmq::output::concise::lines(&sources, &report.diagnostics))
+}
+
+fn assess(old: &str, new: &str) -> Assessment {
+    try_assess(old, new).unwrap_or_else(|error| panic!("{error}"))
+}
+
+fn text(assessment: &Assessment) -> String {
+    rmq::output::assessment::text(assessment, Language::English)
+}
+
+fn worst(assessment: &Assessment) -> Option<Severity> {
+    assessment.plan.effects.first().map(|effect| effect.severity)
+}
+
+/// Renders values with an optional `--set-json`; `None` if they are invalid.
+fn try_render(values: &str, set: Option<&str>) -> Option<String> {
+    let mut sources = Sources::new();
+    let mut inputs = vec![Input::File(sources.add("values.yaml", values))];
+    inputs.extend(set.map(|expression| Input::SetJson(sources.add("--set-json[0]", expression))));
+    let manifests = pipeline::render(&sources, &inputs, &RequestedRelease::default(), &[]).value?;
+    Some(rmq::output::manifest::yaml(&manifests.objects))
+}
+
+fn render(values: &str) -> String {
+    try_render(values, None).unwrap()
+}
+
+/// Applies replacements, each of which must match.
+fn edited(text: &str, edits: &[(&str, &str)]) -> String {
+    edits.iter().fold(text.to_owned(), |text, (old, new)| {
+        assert!(text.contains(old), "no match: {old}");
+        text.replace(old, new)
+    })
+}
+
+fn read(path: &str) -> String {
+    std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// Compares a text with a golden file, or updates the file if `RMQ_BLESS` is set.
+fn assert_golden(path: &str, actual: &str) {
+    if std::env::var_os("RMQ_BLESS").is_some() {
+        std::fs::write(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")), actual).unwrap();
+    }
+    assert_eq!(actual, read(path));
+}

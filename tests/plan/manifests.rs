@@ -1,0 +1,289 @@
+//! Changes of third-party manifests.
+
+use rmq::plan::{Assessment, Severity};
+
+use crate::{assess, edited, text, worst};
+
+/// A hand-written broker.
+const BY_HAND: &str = include_str!("by-hand.yaml");
+
+/// Name servers, and a master with a slave, as a third-party chart renders them.
+const CHART: &str = include_str!("chart.yaml");
+
+/// Returns the result of these replacements; the checksum makes the Pod restart.
+fn after(before: &str, edits: &[(&str, &str)]) -> Assessment {
+    assess(before, &edited(&before.replace("checksum: one", "checksum: two"), edits))
+}
+
+#[test]
+fn messages_are_lost_when_their_folder_is_another_one() {
+    const CLAIM: &str = "persistentVolumeClaim: {claimName: one}";
+    const ROOT: &str = "storePathRootDir=/data/store";
+    let on = |source: &str| BY_HAND.replace(CLAIM, source);
+    let (node, share) = (on("hostPath: {path: /mnt/mq}"), on("nfs: {server: nas.example, path: /mq}"));
+    let by_script = BY_HAND.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
+    let old = BY_HAND.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
+    let old = old.replace("/data/store", "/home/rocketmq/other");
+    for (before, edits, is_lost) in [
+        (BY_HAND, &[("claimName: one", "claimName: two")][..], true),
+        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
+        (BY_HAND, &[("mountPath: /data", "mountPath: /data, subPath: mq")], true),
+        (BY_HAND, &[(CLAIM, "emptyDir: {}")], true),
+        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
+        (&node, &[("/mnt/mq", "/mnt/other")], true),
+        (&share, &[("nas.example", "other.example")], true),
+        (&by_script, &[("claimName: one", "claimName: two")], true),
+        // Before 4.9.2, `storePathRootDir` does not move the messages.
+        (&old, &[("4.9.0", "4.9.7")], true),
+        (BY_HAND, &[("name: data", "name: disk")], false),
+        (BY_HAND, &[("/data", "/var/mq")], false),
+        (
+            BY_HAND,
+            &[(ROOT, "storePathRootDir=/data/store/\n    storePathCommitLog=/data/store/commitlog,/data/more")],
+            false,
+        ),
+        (BY_HAND, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
+        // With a blank behind it, Java reads `true` as false.
+        (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
+        (&node, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
+        (&share, &[("path: /mq", "path: /mq, readOnly: false")], false),
+        (&by_script, &[("name: data", "name: disk")], false),
+    ] {
+        let plan = after(before, edits);
+        let text = text(&plan);
+        assert_eq!(worst(&plan) == Some(Severity::Loss), is_lost, "{edits:?}: {text}");
+    }
+}
+
+#[test]
+fn passwords_in_third_party_manifests_are_not_printed() {
+    let plan = after(BY_HAND, &[("hunter2", "correct-horse")]);
+    for text in [text(&plan), rmq::output::assessment::json(&plan)] {
+        assert!(["ADMIN_PASSWORD", "users.properties", "db-password"].iter().all(|name| text.contains(name)), "{text}");
+        assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
+    }
+}
+
+type Case = (&'static [(&'static str, &'static str)], Option<Severity>, bool, &'static str);
+
+/// Checks the worst severity, whether every change is assessed, and a part of the first line.
+fn check(before: &str, cases: &[Case]) {
+    let mut failures = Vec::new();
+    for (edits, severity, is_assessed, expected) in cases {
+        let result = assess(before, &edited(before, edits));
+        let text = text(&result);
+        let is_as_expected = worst(&result) == *severity && (result.not_assessed.is_empty() || !is_assessed);
+        if !is_as_expected || !text.lines().next().unwrap().contains(expected) {
+            failures.push(format!("{edits:?}:\n{text}"));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+const END: &str = "# end";
+
+#[test]
+fn a_change_that_no_table_knows_is_not_assessed() {
+    use Severity::Restart;
+    check(
+        CHART,
+        &[
+            (
+                &[("brokerRole=SLAVE", "brokerRole=SLAVE\n    haTransferBatchSize=1")],
+                Some(Severity::Behind),
+                false,
+                "1 change is not assessed",
+            ),
+            (&[("# slave pod", "schedulerName: other")], Some(Restart), false, "1 change is not assessed"),
+            (
+                &[("# slave pod", "initContainers: [{name: fix, image: busybox}]")],
+                Some(Restart),
+                false,
+                "1 change is not assessed",
+            ),
+            (
+                &[(END, "---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: {hard: {pods: 1}}")],
+                None,
+                false,
+                "1 change is not assessed",
+            ),
+            (
+                &[(
+                    END,
+                    "---\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: c}\nspec: {endpointSelector: {}}",
+                )],
+                None,
+                false,
+                "not assessed",
+            ),
+            (
+                &[(
+                    END,
+                    "---\napiVersion: keda.sh/v1alpha1\nkind: ScaledObject\nmetadata: {name: s}\nspec: {scaleTargetRef: {name: master}}",
+                )],
+                None,
+                false,
+                "not assessed",
+            ),
+            // These Pods would receive the name servers' traffic.
+            (&[("labels: {app: web}", "labels: {app: web, role: namesrv}")], None, false, "not assessed"),
+        ],
+    );
+}
+
+#[test]
+fn unrelated_objects_are_only_counted() {
+    let result = assess(CHART, &edited(CHART, &[("nginx:1", "nginx:2"), ("port: 80", "port: 81")]));
+    assert_eq!((result.unrelated, result.plan.changed), (2, 2));
+    assert!(text(&result).starts_with("Nothing changes in RocketMQ's objects.\n"), "{}", text(&result));
+}
+
+#[test]
+fn another_spelling_is_no_change() {
+    check(
+        CHART,
+        &[
+            (&[("memory: 4Gi", "memory: 4096Mi")], None, true, "Nothing changes."),
+            (&[("{port: 9876}", "{port: 9876, targetPort: 9876, protocol: TCP}")], None, true, "Nothing changes."),
+            (
+                &[("# slave pod", "dnsPolicy: ClusterFirst\n      hostNetwork: false\n      tolerations: []")],
+                None,
+                true,
+                "Nothing changes.",
+            ),
+            (&[("brokerRole=SLAVE", "# A comment.\n    brokerRole = SLAVE")], None, true, "known to be harmless"),
+        ],
+    );
+}
+
+#[test]
+fn services_are_followed_to_their_pods() {
+    use Severity::{Refused, Stop, Unread};
+    check(
+        CHART,
+        &[
+            (
+                &[("selector: {role: namesrv}", "selector: {role: nameserver}")],
+                Some(Stop),
+                false,
+                "no longer select the servers",
+            ),
+            (&[("{port: 9876}", "{port: 9876, targetPort: 9877}")], Some(Stop), false, "does not listen"),
+            (
+                &[("{port: 9876}", "{port: 9877, targetPort: 9876}")],
+                Some(Stop),
+                false,
+                "all of these addresses stop working",
+            ),
+            (
+                &[("kind: Service\nmetadata: {name: namesrv}", "kind: Service\nmetadata: {name: ns}")],
+                Some(Stop),
+                false,
+                "all of these addresses stop working",
+            ),
+            (&[("role: namesrv", "role: ns")], Some(Unread), false, "select no Pod"),
+            (
+                &[("selector: {role: namesrv}", "clusterIP: None, selector: {role: namesrv}")],
+                Some(Refused),
+                true,
+                "immutable",
+            ),
+            (
+                &[(
+                    END,
+                    "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: d}\nspec: {podSelector: {}}",
+                )],
+                Some(Stop),
+                false,
+                "NetworkPolicy denies",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn a_rollout_follows_its_strategy() {
+    use Severity::{Behind, Restart, Stop};
+    const RESTART: (&str, &str) = ("chart: mq-1", "chart: mq-2");
+    check(
+        CHART,
+        &[
+            (&[("chart: slave-1", "chart: slave-2")], Some(Restart), true, "master keeps accepting"),
+            (&[RESTART], Some(Stop), true, "Sending stops while brokers restart"),
+            (
+                &[RESTART, ("# master spec", "updateStrategy: {type: OnDelete}")],
+                Some(Behind),
+                true,
+                "no longer restart",
+            ),
+            (&[("chart: ns-1", "chart: ns-2")], Some(Restart), true, "clients use the others"),
+            (
+                &[("chart: ns-1", "chart: ns-2"), ("# namesrv spec", "strategy: {type: Recreate}")],
+                Some(Restart),
+                true,
+                "No name server is up",
+            ),
+            (
+                &[("[sh, mqbroker, -c, /conf/slave.conf]", "[sh, -c, mqbroker -c /conf/slave.conf]")],
+                Some(Stop),
+                false,
+                "RMQ330",
+            ),
+        ],
+    );
+    let deployment = edited(BY_HAND, &[("type: Recreate", "type: RollingUpdate")]);
+    assert!(text(&after(&deployment, &[])).starts_with("The rollout stalls"), "{}", text(&after(&deployment, &[])));
+    let unavailable = "patches: [{target: {kind: StatefulSet, component: broker}, strategic: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 2}}}}}]";
+    let result = assess(unavailable, &format!("{unavailable}\ntimezone: Asia/Shanghai"));
+    assert!(text(&result).starts_with("Sending stops"), "{}", text(&result));
+}
+
+#[test]
+fn removed_objects_are_assessed_by_what_needs_them() {
+    use Severity::{Loss, Restart, Stop};
+    let without =
+        |name: &str| CHART.split("---\n").filter(|object| !object.contains(name)).collect::<Vec<_>>().join("---\n");
+    for (name, severity, expected) in [
+        ("metadata: {name: slave}\nspec:\n", Restart, "replicas are removed"),
+        ("metadata: {name: master}\nspec:\n", Stop, "The master is removed"),
+        ("metadata: {name: conf}", Stop, "Pods cannot start again"),
+        ("metadata: {name: master-store}", Loss, "data on this PVC is lost"),
+    ] {
+        let result = assess(CHART, &without(name));
+        assert!(
+            worst(&result) == Some(severity) && text(&result).lines().next().unwrap().contains(expected),
+            "{name}: {}",
+            text(&result)
+        );
+    }
+}
+
+#[test]
+fn storage_and_versions_are_assessed() {
+    use Severity::{Loss, Refused, Stop, Unread};
+    check(
+        CHART,
+        &[
+            (
+                &[("storageClassName: slow", "storageClassName: fast")],
+                Some(Refused),
+                true,
+                "spec of a PVC is immutable",
+            ),
+            (&[("rocketmq:5.3.2", "rocketmq:4.9.7")], Some(Unread), false, "timer messages are never delivered"),
+            (&[("rocketmq:5.3.2", "rocketmq:5.1.4")], Some(Stop), false, "not assessed"),
+            (&[("-Xmx2g", "-Xmx8g")], Some(Stop), true, "RMQ306"),
+            (
+                &[("fileReservedTime=72", "fileReservedTime=1"), ("{name: conf}", "{name: conf-2}")],
+                Some(Loss),
+                true,
+                "Retention drops from 72 to 1",
+            ),
+        ],
+    );
+    let result = assess(CHART, &edited(CHART, &[("storageClassName: slow", "storageClassName: fast")]));
+    assert!(
+        !text(&result).contains("kubectl delete")
+            && result.plan.effects.iter().all(|effect| effect.commands.is_empty())
+    );
+}

@@ -1,0 +1,47 @@
+//! The formats of a plan, and the command's exit codes.
+
+use rmq::output;
+use rmq::plan::Plan;
+use rmq::settings::Language;
+
+use crate::{assess, text};
+
+#[test]
+fn a_pull_request_gets_no_green_mark_for_an_unknown_effect() {
+    let plan = Plan { unknown: vec!["whether a Service changes".into()], ..Plan::default() };
+    let expected = "❓ **1 change is not assessed: its effect is unknown.**\n\n- Not assessed:\n  ```text\n  whether a Service changes\n  ```\n";
+    assert_eq!(output::plan::markdown(&plan, Language::English), expected);
+}
+
+#[test]
+fn free_text_is_never_printed() {
+    let values = |secret: &str| {
+        format!(
+            "broker: {{configUnchecked: {{audit: {secret}}}, extraEnv: [{{name: A, value: {secret}}}], podAnnotations: {{b: {secret}}}, jvm: {{options: [-Dc={secret}]}}}}"
+        )
+    };
+    let result = assess(&values("hunter2"), &values("correct-horse"));
+    for text in
+        [text(&result), output::assessment::markdown(&result, Language::English), output::assessment::json(&result)]
+    {
+        assert!(["audit", "env[A]", "annotations.b", "args[-Dc]"].iter().all(|name| text.contains(name)), "{text}");
+        assert!(!text.contains("hunter2") && !text.contains("horse"), "{text}");
+    }
+}
+
+#[test]
+#[cfg(feature = "cli")]
+fn fail_on_unknown_fails_only_for_changes_that_are_not_assessed() {
+    let directory = env!("CARGO_TARGET_TMPDIR");
+    let exit_code = |values: &str, flags: &[&str]| {
+        let new = format!("{directory}/plan-new.yaml");
+        std::fs::write(&new, values).unwrap();
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_rmq"));
+        command.args(["plan", "examples/minimal.yaml", &new]).args(flags).output().unwrap().status.code()
+    };
+    let (unknown, known) = ("broker: {extraEnv: [{name: A, value: b}]}", "timezone: Asia/Shanghai");
+    assert_eq!(exit_code(unknown, &["--fail-on", "stop"]), Some(0));
+    assert_eq!(exit_code(unknown, &["--fail-on-unknown"]), Some(1));
+    assert_eq!(exit_code(known, &["--fail-on", "stop", "--fail-on-unknown"]), Some(0));
+    assert_eq!(exit_code(known, &["--fail-on", "restart"]), Some(1));
+}

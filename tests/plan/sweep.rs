@@ -1,0 +1,160 @@
+//! Mutates every field of the values and every leaf of three examples' manifests. No mutation may go unnoticed.
+//!
+//! The golden files list the mutations that `plan` calls harmless. Review each new line: it is a promise to users.
+
+use std::collections::BTreeSet;
+
+use rmq::plan::{self, Assessment, Side};
+use rmq::source::Sources;
+use serde_json::Value;
+
+use crate::{assert_golden, read, render, try_render};
+
+const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
+
+/// Returns `None` for a mutation with an effect beyond a restart, or one that is not assessed. Otherwise returns the claim.
+fn claim(result: &Assessment) -> Option<String> {
+    let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|remark| remark.reason.as_deref()).collect();
+    let reasons = reasons.into_iter().collect::<Vec<_>>().join("; ");
+    match (result.plan.effects.is_empty(), result.restarts.is_empty()) {
+        _ if !result.not_assessed.is_empty() => None,
+        (true, _) if reasons.is_empty() => Some("NO VERDICT".to_owned()),
+        (true, _) => Some(reasons),
+        (false, false)
+            if !reasons.is_empty()
+                && result
+                    .plan
+                    .effects
+                    .iter()
+                    .all(|effect| effect.objects.iter().all(|object| result.restarts.contains(object))) =>
+        {
+            let is_only_restart =
+                result.plan.effects.iter().map(|effect| effect.objects.len()).sum::<usize>() == result.restarts.len();
+            is_only_restart.then(|| format!("restart only: {reasons}"))
+        }
+        _ => None,
+    }
+}
+
+/// Compares manifests with each of their named mutants, and returns one line per claim.
+fn compare(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<String> {
+    let mut sources = Sources::new();
+    let file = sources.add("old.yaml", old);
+    let old = Side::read(&sources, &[file]).unwrap();
+    let line = |(name, new): (String, String)| {
+        let mut sources = Sources::new();
+        let file = sources.add("new.yaml", new);
+        let claim = claim(&plan::assess(&old, &Side::read(&sources, &[file]).unwrap()))?;
+        Some(format!("{name} | {claim}\n"))
+    };
+    mutants.filter_map(line).collect()
+}
+
+/// Runs the cases on all cores.
+fn claims<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sync) -> BTreeSet<String> {
+    let threads = std::thread::available_parallelism().map_or(1, usize::from);
+    let lines: BTreeSet<String> = std::thread::scope(|scope| {
+        let chunks: Vec<_> =
+            cases.chunks(cases.len().div_ceil(threads)).map(|chunk| scope.spawn(|| run(chunk))).collect();
+        chunks.into_iter().flat_map(|chunk| chunk.join().unwrap()).collect()
+    });
+    assert!(
+        lines.iter().all(|line| !line.contains("NO VERDICT")),
+        "{:#?}",
+        lines.iter().filter(|line| line.contains("NO VERDICT")).collect::<Vec<_>>()
+    );
+    lines
+}
+
+/// Expands the first `{a,b}` of a path, and then the others.
+fn expand(path: &str) -> Vec<String> {
+    let Some((before, (words, after))) =
+        path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
+    else {
+        return vec![path.replace("[]", "[0]").replace(".N.", ".0.")];
+    };
+    words.split(',').flat_map(|word| expand(&format!("{before}{word}{after}"))).collect()
+}
+
+/// tests/rules/flips.txt has another value for every field, and tests/rules/flips.rs keeps it complete.
+#[test]
+fn every_field_of_the_values_gets_a_verdict() {
+    let table = read("tests/rules/flips.txt");
+    let mut cases = Vec::new();
+    for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        let (paths, rest) = line.split_once(' ').unwrap();
+        let (base, value) = rest.trim_start().split_once(' ').unwrap();
+        let own = format!("tests/rules/bases/{base}.yaml");
+        let base = read(&if std::path::Path::new(&own).is_file() { own } else { format!("examples/{base}.yaml") });
+        cases.extend(expand(paths).into_iter().map(|path| (base.clone(), format!("{path}={}", value.trim_start()))));
+    }
+    assert!(cases.len() > 250, "{}", cases.len());
+    cases.sort();
+    let lines = claims(&cases, |cases| {
+        let of_base = |cases: &[(String, String)]| {
+            let Some(old) = try_render(&cases[0].0, None) else { return Vec::new() };
+            let mutants = cases
+                .iter()
+                .filter_map(|(base, set)| Some((set.clone(), try_render(base, Some(set)).filter(|new| *new != old)?)));
+            compare(&old, mutants)
+        };
+        cases.chunk_by(|one, other| one.0 == other.0).flat_map(of_base).collect()
+    });
+    assert_golden("tests/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
+}
+
+/// Collects a mutated copy of `root` for each scalar below `pointer`, and for each line of a config file.
+fn mutate(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
+    let mut push = |name: String, value: Value| {
+        let mut mutant = root.clone();
+        *mutant.pointer_mut(pointer).unwrap() = value;
+        mutants.push((name, mutant));
+    };
+    match root.pointer(pointer).unwrap() {
+        Value::Object(fields) => {
+            fields.keys().for_each(|key| mutate(root, &format!("{pointer}/{}", key.replace('/', "~1")), mutants));
+        }
+        Value::Array(items) => (0..items.len()).for_each(|index| mutate(root, &format!("{pointer}/{index}"), mutants)),
+        Value::Bool(flag) => push(pointer.to_owned(), (!flag).into()),
+        Value::Number(number) => push(pointer.to_owned(), (number.as_i64().unwrap() + 1).into()),
+        Value::String(text) if pointer.contains("-0.conf") || pointer.contains("namesrv.conf") => {
+            for (key, value) in text.lines().filter_map(|line| line.split_once('=')) {
+                let other =
+                    value.parse::<i64>().map_or_else(|_| format!("{value}x"), |number| (number + 1).to_string());
+                push(
+                    format!("{pointer}#{key}"),
+                    text.replace(&format!("{key}={value}\n"), &format!("{key}={other}\n")).into(),
+                );
+            }
+        }
+        Value::String(text) => push(pointer.to_owned(), format!("{text}x").into()),
+        Value::Null => {}
+    }
+}
+
+#[test]
+fn every_leaf_of_the_manifests_gets_a_verdict() {
+    let mut lines = BTreeSet::new();
+    for example in EXAMPLES {
+        let manifests = render(&read(&format!("examples/{example}.yaml")));
+        let objects: Vec<Value> = manifests.split("\n---\n").map(|text| serde_yaml::from_str(text).unwrap()).collect();
+        let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
+        let mut cases = Vec::new();
+        for (index, object) in objects.iter().enumerate() {
+            let mut mutants = Vec::new();
+            mutate(object, "", &mut mutants);
+            cases.extend(mutants.into_iter().map(|(leaf, mutant)| (index, leaf, mutant.to_string())));
+        }
+        assert!(cases.len() > 400, "{example}: {}", cases.len());
+        let old = texts.join("\n---\n");
+        let mutant = |(index, leaf, mutant): &(usize, String, String)| {
+            let mut new = texts.clone();
+            new[*index].clone_from(mutant);
+            // Labels and sync waves repeat on every object.
+            let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
+            (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
+        };
+        lines.extend(claims(&cases, |cases| compare(&old, cases.iter().map(mutant))));
+    }
+    assert_golden("tests/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
+}

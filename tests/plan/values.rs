@@ -1,0 +1,95 @@
+//! Changes of values: the cases of changes.txt.
+
+use std::fmt::Write as _;
+
+use rmq::output;
+use rmq::settings::Language;
+
+use crate::{assert_golden, assess, read, render, text, try_assess};
+
+const CHANGES: &str = "tests/plan/changes.txt";
+
+#[test]
+fn changes_do_what_the_file_says() {
+    let file = read(CHANGES);
+    let mut cases = file.split("\n== ");
+    let mut written = cases.next().unwrap().to_owned();
+    for case in cases {
+        let mut lines = case.lines();
+        let about = lines.next().unwrap();
+        let [old, new] = ["- ", "+ "].map(|mark| lines.next().and_then(|line| line.strip_prefix(mark)).unwrap());
+        let result = try_assess(old, new).unwrap_or_else(|error| panic!("{about}: {error}"));
+        let chinese = output::assessment::text(&result, Language::Chinese);
+        for effect in &result.plan.effects {
+            assert!(!chinese.contains(effect.message.as_str()), "{about}: {chinese}");
+            assert!(effect.commands.is_empty() && !text(&result).contains("kubectl delete"), "{about}");
+        }
+        write!(written, "\n== {about}\n- {old}\n+ {new}\n> {}\n", text(&result).lines().next().unwrap()).unwrap();
+        for effect in &result.plan.effects {
+            writeln!(written, "{} | {}", effect.severity.word(), effect.objects.join(", ")).unwrap();
+        }
+    }
+    assert_golden(CHANGES, &written);
+}
+
+#[test]
+fn ordinary_changes_are_assessed() {
+    let bases = [
+        "{}",
+        "{mode: replicated}",
+        "{mode: standalone}",
+        "{proxy: {enabled: true}, acl: {enabled: true, adminSecret: a}, tls: {enabled: true, issuer: i}, networkPolicy: {enabled: true}}",
+    ];
+    let changes = [
+        r#"version="5.5.1""#,
+        r#"image.registry="registry.example""#,
+        r#"broker.resources={"requests": {"cpu": 2, "memory": "4Gi"}, "limits": {"memory": "6Gi"}}"#,
+        r#"broker.jvm.heap="1200Mi""#,
+        r#"logs={"stdout": false, "sizeLimit": "1Gi"}"#,
+        r#"metrics={"podMonitor": {"enabled": true}, "alerts": {"enabled": true}, "dashboard": {"enabled": true}}"#,
+        r#"proxy={"enabled": true, "replicas": 4}"#,
+        r#"topics=[{"name": "orders"}],groups=[{"name": "billing"}]"#,
+        "broker.groups=2",
+    ];
+    let mut failures = Vec::new();
+    for (base, change) in bases.iter().flat_map(|base| changes.map(|change| (base, change))) {
+        let result =
+            assess(base, &crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}")));
+        // Only a restart without a failover stops sending.
+        let is_alarm = result.plan.effects.iter().any(|effect| {
+            let is_rollout =
+                effect.objects.iter().all(|object| result.restarts.contains(object)) && !effect.changes.is_empty();
+            effect.severity > rmq::plan::Severity::Small && !is_rollout
+        });
+        if !result.not_assessed.is_empty() || is_alarm {
+            failures.push(format!("{base} with {change}:\n{}", text(&result)));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn values_and_their_manifests_get_the_same_plan() {
+    let (old, new) = ("broker: {groups: 2}", "{timezone: Asia/Shanghai, topics: [{name: orders}]}");
+    assert_eq!(assess(old, new), assess(&render(old), &render(new)));
+    assert_eq!(assess(old, new), assess(old, &render(new)));
+}
+
+#[test]
+fn a_cluster_document_is_expanded_beside_the_other_objects() {
+    let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\n";
+    let web = "---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 80}]}\n";
+    let deny =
+        "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {podSelector: {}}\n";
+    let result = assess(&format!("{cluster}{web}"), &format!("{cluster}{web}{deny}"));
+    assert_eq!(crate::worst(&result), Some(rmq::plan::Severity::Stop), "{}", text(&result));
+}
+
+#[test]
+fn different_clusters_are_not_compared() {
+    let service = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n";
+    let other = render("").replace("rocketmq-", "orders-");
+    for (old, new) in [(service, ""), (&other, &render(""))] {
+        assert!(try_assess(old, new).unwrap_err().contains("RMQ064"), "{old}");
+    }
+}

@@ -1,0 +1,74 @@
+//! How the time and memory of `rmq plan` grow with its input.
+
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::Result;
+
+use super::measure::{self, Subject};
+use super::millis;
+use super::scale::{MOST_GROWTH, SPAWNS, file, row, stored_brokers};
+use crate::build::{self, Profile};
+use crate::process;
+
+/// The size of each of the two larger files, in bytes. The smaller ones are a quarter of that.
+const SIZE: usize = 10 << 20;
+
+/// The most peak memory per byte of both files.
+const MOST_MEMORY: f64 = 15.0;
+
+/// The name of an input, and a function that returns its old and new manifests for a number of broker workloads.
+type Case = (&'static str, fn(&Path, usize) -> Result<[String; 2]>);
+
+const CASES: [Case; 2] = [("plan, third-party brokers", third_party), ("plan, rendered broker groups", rendered)];
+
+/// Measures and prints; returns true when every budget is met.
+pub fn print() -> Result<bool> {
+    let rmq = build::native("rmq", Profile::Dist)?;
+    println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians, by file size", "2.5 MiB", "10 MiB", "ratio");
+    let mut is_met = true;
+    for (number, (name, input)) in CASES.into_iter().enumerate() {
+        const SAMPLE: usize = 100;
+        let [sample, _] = input(&rmq, SAMPLE)?;
+        let quarter = SIZE / 4 * SAMPLE / sample.len();
+        let subject = |objects: usize| -> Result<(Subject, usize)> {
+            let [old, new] = input(&rmq, objects)?;
+            let files = [
+                file(&format!("plan-{number}-{objects}-old"), &old)?,
+                file(&format!("plan-{number}-{objects}-new"), &new)?,
+            ];
+            let rmq = rmq.clone();
+            let call = move || {
+                let mut command = Command::new(&rmq);
+                command.arg("plan").args(&files);
+                command
+            };
+            Ok((Subject { name: name.to_owned(), objects, call: Box::new(call) }, old.len() + new.len()))
+        };
+        let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
+        let memory = measure::peak_memory(&(large.call)())?;
+        let samples = measure::in_turns(&[small, large], SPAWNS)?;
+        let [few, many] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &= row(name, &format!("{few:>8.1} {many:>8.1}"), many / few, MOST_GROWTH);
+        #[expect(clippy::cast_precision_loss, reason = "megabytes")]
+        let ratio = memory as f64 / bytes as f64;
+        is_met &= row("  peak memory / input", &format!("{:>14} MB", memory / 1_000_000), ratio, MOST_MEMORY);
+    }
+    Ok(is_met)
+}
+
+/// Dense flow-style manifests, in which every broker gets a new image.
+#[expect(clippy::unnecessary_wraps, reason = "the signature of a case")]
+fn third_party(_: &Path, brokers: usize) -> Result<[String; 2]> {
+    let new = stored_brokers(brokers);
+    Ok([new.replace(":4.9.7", ":4.9.6"), new])
+}
+
+/// The manifests of `rmq`, in which a config key of every broker changes.
+fn rendered(rmq: &Path, groups: usize) -> Result<[String; 2]> {
+    let render = |hours: u32| -> Result<String> {
+        let values = format!("broker.groups={groups},broker.config.fileReservedTime={hours}");
+        Ok(String::from_utf8(process::output(Command::new(rmq).args(["render", "-q", "--set", &values]))?)?)
+    };
+    Ok([render(72)?, render(96)?])
+}
