@@ -49,7 +49,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
 }
 
 /// Returns the paths of all examples, from the project's root.
-fn examples(world: &World) -> Result<Vec<String>> {
+pub fn examples(world: &World) -> Result<Vec<String>> {
     let entries = std::fs::read_dir(world.tools.project.join("examples"))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
     let names = paths.iter().filter_map(|path| path.file_name()?.to_str());
