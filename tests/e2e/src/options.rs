@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 
 const FLAGS: &str = "[--all] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
-or:    e2e change OLD NEW";
+or:    e2e change OLD NEW [--orphan]";
 
 /// What a call asks for.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -44,6 +44,18 @@ pub struct Given {
     pub commands: Option<PathBuf>,
     /// The values before and after, for the scenario `change`.
     pub change: Option<[PathBuf; 2]>,
+    /// How `change` handles a StatefulSet whose update is rejected.
+    pub rejected: Rejected,
+}
+
+/// What to do with a StatefulSet whose update the API server rejects.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Rejected {
+    /// Leave it unchanged.
+    #[default]
+    Keep,
+    /// Delete it with `--cascade=orphan` and create it again.
+    Orphan,
 }
 
 impl Options {
@@ -56,6 +68,7 @@ impl Options {
             match argument.as_str() {
                 "--all" => options.all = true,
                 "--keep" => options.keep = true,
+                "--orphan" => options.given.rejected = Rejected::Orphan,
                 "--list" => options.list = Some(List::Scenarios),
                 "--tools" => options.list = Some(List::Tools),
                 "--logs" => options.logs = Some(path()?),
@@ -98,6 +111,8 @@ mod tests {
         let options = parse(&["change", "old.yaml", "new.yaml", "boot"]).unwrap();
         assert_eq!(options.scenarios, ["change", "boot"]);
         assert_eq!(options.given.change, Some(["old.yaml", "new.yaml"].map(PathBuf::from)));
+        assert_eq!(options.given.rejected, Rejected::Keep);
+        assert_eq!(parse(&["change", "a", "b", "--orphan"]).unwrap().given.rejected, Rejected::Orphan);
         assert!(parse(&["change", "old.yaml"]).unwrap_err().to_string().contains("change takes a path"));
     }
 

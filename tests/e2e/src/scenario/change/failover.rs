@@ -1,0 +1,49 @@
+//! Checks that a broker group still fails over after a change.
+
+use std::time::{Duration, Instant};
+
+use anyhow::Result;
+use serde_json::Value;
+
+use crate::release::Release;
+use crate::scenario::faults;
+use crate::scenario::stage::GROUP;
+use crate::scenario::traffic::Traffic;
+
+/// How long producers get to find the new master before the old one restarts.
+const RESUME: Duration = Duration::from_secs(15);
+
+/// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
+///
+/// Producers need not resume: with `twoCopies`, a group of two brokers accepts no messages while one is down.
+pub fn test(release: &Release, traffic: &mut Traffic, members: usize, notes: &mut Vec<String>) -> Result<()> {
+    if members < 2 || !has_elections(release) {
+        notes.push("failover: not tested, this cluster has none".to_owned());
+        return Ok(());
+    }
+    let (address, master) = faults::leader(release, GROUP)?;
+    traffic.fault(&format!("kill -9 {}, the master", master.name))?;
+    let killed = Instant::now();
+    master.hold();
+    master.kill();
+    let elected = faults::other_leader(release, GROUP, &address);
+    notes.push(if elected.is_ok() {
+        let seconds = killed.elapsed().as_secs();
+        let has_resumed = traffic.rests(RESUME).is_ok_and(|count| count > 0);
+        let sending = if has_resumed { "resumes" } else { "does not resume" };
+        format!("failover: new master after {seconds} s; sending {sending} while the old master is down")
+    } else {
+        "failover: no new master is elected".to_owned()
+    });
+    master.release();
+    elected?;
+    faults::whole(release, GROUP, members)?;
+    traffic.flows()
+}
+
+/// Returns true in controller mode and with DLedger.
+fn has_elections(release: &Release) -> bool {
+    let files = release.objects.iter().filter_map(|object| object["data"].as_object()).flat_map(|data| data.values());
+    let mut lines = files.filter_map(Value::as_str).flat_map(str::lines);
+    lines.any(|line| ["enableControllerMode=true", "enableDLegerCommitLog=true"].contains(&line))
+}

@@ -1,0 +1,136 @@
+//! Follows a rollout until it finishes or stalls, and prints what happens to each Pod.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use anyhow::Result;
+use serde_json::Value;
+
+use crate::manifest;
+use crate::patience::Patience;
+use crate::progress::say;
+use crate::release::Release;
+
+/// A rollout has stalled when no Pod is created or becomes ready for the first time within this period.
+const STALLED: Duration = Duration::from_secs(90);
+
+/// The wall-clock limit for any rollout, however busy the machine is.
+const LIMIT: Duration = Duration::from_mins(10);
+
+/// The test kubelet has no images for these components.
+const NOT_RUN: [&str; 2] = ["console", "exporter"];
+
+/// Returns how long the rollout took, or the state in which it stalled.
+pub fn follow(release: &Release) -> Result<Result<Duration, String>> {
+    let begin = Instant::now();
+    let mut stall = Patience::new(STALLED);
+    let (mut states, mut milestones) = (pod_states(release), BTreeSet::new());
+    loop {
+        release.world.kubelet.check()?;
+        let pending = pending_workloads(release)?;
+        if pending.is_empty() {
+            return Ok(Ok(begin.elapsed()));
+        }
+        let now = pod_states(release);
+        for (uid, state) in &now {
+            if states.get(uid) != Some(state) {
+                say(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
+            }
+            if milestones.insert((uid.clone(), state.is_ready)) {
+                stall = Patience::new(STALLED);
+            }
+        }
+        for (_, state) in states.iter().filter(|(uid, _)| !now.contains_key(*uid)) {
+            say(&format!("{:4} s  {} is deleted", begin.elapsed().as_secs(), state.name));
+        }
+        states = now;
+        if stall.is_over() || begin.elapsed() > LIMIT {
+            let unready = states.values().filter(|state| !state.is_ready).map(ToString::to_string);
+            return Ok(Err(pending.into_iter().chain(unready).collect::<Vec<_>>().join("; ")));
+        }
+        sleep(Duration::from_millis(500));
+    }
+}
+
+#[derive(PartialEq)]
+struct PodState {
+    name: String,
+    is_ready: bool,
+    restarts: u32,
+}
+
+impl std::fmt::Display for PodState {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let ready = if self.is_ready { "ready" } else { "not ready" };
+        write!(out, "{} is {ready} (restarts: {})", self.name, self.restarts)
+    }
+}
+
+/// Returns the state of each server Pod by its UID.
+fn pod_states(release: &Release) -> BTreeMap<String, PodState> {
+    let pods = ["namesrv", "controller", "broker", "proxy"].iter().flat_map(|component| release.pods(component));
+    pods.map(|pod| {
+        let view = pod.view();
+        (pod.uid.clone(), PodState { name: pod.name.clone(), is_ready: view.is_ready, restarts: view.restarts })
+    })
+    .collect()
+}
+
+/// Describes each workload whose rollout is not complete.
+fn pending_workloads(release: &Release) -> Result<Vec<String>> {
+    let mut pending = Vec::new();
+    for kind in ["StatefulSet", "Deployment"] {
+        for mut workload in release.world.client().list("apps/v1", kind, Some(&release.namespace))? {
+            let component = &workload["metadata"]["labels"]["app.kubernetes.io/component"];
+            if !NOT_RUN.iter().any(|name| component == name) {
+                // The items of a list have no kind.
+                workload["kind"] = kind.into();
+                pending.extend(progress(&workload).map(|text| format!("{}: {text}", manifest::called(&workload))));
+            }
+        }
+    }
+    Ok(pending)
+}
+
+/// Returns the progress of a workload, or `None` if its rollout is complete.
+fn progress(workload: &Value) -> Option<String> {
+    let count = |pointer: &str| workload.pointer(pointer).and_then(Value::as_u64).unwrap_or_default();
+    let wanted = count("/spec/replicas");
+    let partition = count("/spec/updateStrategy/rollingUpdate/partition");
+    let [all, updated, available] =
+        ["/status/replicas", "/status/updatedReplicas", "/status/availableReplicas"].map(count);
+    let is_observed = count("/status/observedGeneration") >= count("/metadata/generation");
+    let is_complete = is_observed && all == wanted && available == wanted && updated + partition >= wanted;
+    (!is_complete).then(|| format!("{all} of {wanted} Pods, {updated} updated, {available} available"))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn workload(partition: u64, [observed, all, updated, available]: [u64; 4]) -> Value {
+        json!({
+            "metadata": {"generation": 2},
+            "spec": {"replicas": 3, "updateStrategy": {"rollingUpdate": {"partition": partition}}},
+            "status": {
+                "observedGeneration": observed,
+                "replicas": all,
+                "updatedReplicas": updated,
+                "availableReplicas": available,
+            },
+        })
+    }
+
+    #[test]
+    fn a_rollout_is_complete_when_exactly_the_wanted_pods_are_updated_and_available() {
+        assert_eq!(progress(&workload(0, [2, 3, 3, 3])), None);
+        assert_eq!(progress(&workload(2, [2, 3, 1, 3])), None);
+        assert_eq!(progress(&workload(0, [2, 3, 1, 2])).unwrap(), "3 of 3 Pods, 1 updated, 2 available");
+        for status in [[1, 3, 3, 3], [2, 4, 3, 3], [2, 3, 2, 3], [2, 3, 3, 2]] {
+            assert!(progress(&workload(0, status)).is_some(), "{status:?}");
+        }
+    }
+}

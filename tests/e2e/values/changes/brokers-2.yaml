@@ -1,0 +1,2 @@
+# Two brokers in the group.
+broker: {replicas: 2}

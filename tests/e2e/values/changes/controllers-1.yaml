@@ -1,0 +1,2 @@
+# A single controller.
+controller: {replicas: 1}

@@ -1,0 +1,2 @@
+# Three brokers and three controllers.
+mode: controller

@@ -1,0 +1,2 @@
+# Another broker port.
+broker: {port: 11911}

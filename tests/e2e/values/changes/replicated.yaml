@@ -1,0 +1,2 @@
+# A fixed master with replicas.
+mode: replicated

@@ -1,0 +1,2 @@
+# One broker without replicas.
+mode: standalone
