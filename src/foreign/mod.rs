@@ -148,6 +148,21 @@ pub struct Unsure {
 }
 
 impl Found {
+    /// Frees spare capacity and the evidence of the parts, for a caller that holds the results for two large inputs.
+    pub(crate) fn compacted(mut self) -> Self {
+        // A clone has no spare capacity.
+        fn compact<T: Clone>(items: &mut Vec<T>) {
+            items.iter_mut().for_each(|item| *item = item.clone());
+            items.shrink_to_fit();
+        }
+        self.parts.iter_mut().for_each(|part| part.evidence = Vec::new());
+        self.parts.shrink_to_fit();
+        compact(&mut self.workloads);
+        compact(&mut self.services);
+        compact(&mut self.config_maps);
+        self
+    }
+
     /// Returns the workload of a part.
     pub fn workload(&self, part: &Part) -> Option<&Workload> {
         self.workloads.get(part.workload)

@@ -48,12 +48,11 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
     let mut rendered = Sources::new();
     let before = render(sources, old, before, &release, &mut rendered)?;
     let after = render(sources, new, after, &release, &mut rendered)?;
-    let side = |manifests: Manifests, desired: Option<&Side<'_>>| match manifests {
-        Manifests::Given(file) => Side::read_within(sources, &[file], desired),
-        Manifests::Rendered(file) => Side::read_within(&rendered, &[file], desired),
-    };
-    let new = side(after, None)?;
-    let old = side(before, Some(&new))?;
+    let [before, after] = [before, after].map(|manifests| match manifests {
+        Manifests::Given(file) => (sources, file),
+        Manifests::Rendered(file) => (&rendered, file),
+    });
+    let [old, new] = Side::read_both(before, after)?;
     if !old.has_servers() || !new.has_servers() || !old.meets(&new) {
         let message = "these two do not describe the same cluster, so nothing can be said about a change";
         let help = "give the manifests or values before and after the change, with the same name of the cluster";

@@ -106,8 +106,8 @@ pub(super) fn schema(old: Option<&View<'_>>, new: &View<'_>) -> Option<Effect> {
     let error = new
         .object
         .schema_error
-        .as_ref()
-        .filter(|error| old.is_none_or(|old| old.object.schema_error.as_ref() != Some(error)))?;
+        .as_deref()
+        .filter(|error| old.is_none_or(|old| old.object.schema_error.as_deref() != Some(error)))?;
     Some(Effect::new(Severity::Refused, say!("Kubernetes will reject this: {}", error)))
 }
 

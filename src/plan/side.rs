@@ -1,21 +1,23 @@
 //! One side of a change: its objects, and the RocketMQ servers among them.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
 
 use serde_json::Value;
 
 use super::analysis::Analysis;
+use super::input::{decode_secret, for_each_object, remove_status};
 use super::json::Lookup;
 use super::live::{self, Status};
 use super::related::References;
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostics, Sentence};
-use crate::documents::{self, Identity};
+use crate::documents::Identity;
 use crate::foreign::{Finder, Found, Part, Place, Workload};
 use crate::source::{SourceId, Sources};
 use crate::typed;
-use crate::yaml::{self, FieldPath, Node};
+use crate::yaml::{FieldPath, Node};
 
 /// A cluster, as manifests describe it.
 pub struct Side<'a> {
@@ -29,16 +31,21 @@ pub struct Side<'a> {
     /// The kinds in the input, including those of objects that are not compared.
     pub(super) kinds: BTreeSet<String>,
     pub(super) analysis: Analysis,
-    /// The input, if it is live and was not restricted to the objects of a desired state.
-    unrestricted: Option<Vec<SourceId>>,
-    /// The indexes of the objects, by [`label`] and also by [`qualified`].
-    index: BTreeMap<String, Vec<usize>>,
+    files: Vec<SourceId>,
+    /// For each object in the files, whether it is in `objects`.
+    is_compared: Vec<bool>,
+    /// True if the live objects of other applications are left out.
+    is_restricted: bool,
+    /// The indexes of the objects, sorted by [`sort_key`].
+    index: Vec<usize>,
     instances: BTreeSet<String>,
     namespaces: BTreeSet<String>,
     /// True if `rmq` rendered some of the objects.
     has_rendered: bool,
     references: OnceCell<References>,
 }
+
+type Objects<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
 
 /// One object of a side.
 #[derive(Debug)]
@@ -48,7 +55,7 @@ pub(super) struct Object {
     /// The object without its status, as compact JSON: a tree takes ten times the memory.
     pub(super) json: Box<str>,
     /// The first way in which the object violates the schema of its kind.
-    pub(super) schema_error: Option<Sentence>,
+    pub(super) schema_error: Option<Box<Sentence>>,
 }
 
 impl Object {
@@ -77,11 +84,7 @@ impl<'a> Side<'a> {
     }
 
     /// Reads manifests, leaving out the live objects that applying `desired` would not touch.
-    pub(crate) fn read_within(
-        sources: &'a Sources,
-        files: &[SourceId],
-        desired: Option<&Side<'_>>,
-    ) -> Result<Self, Diagnostics> {
+    fn read_within(sources: &'a Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Self, Diagnostics> {
         let mut side = Self {
             found: Found::default(),
             sources,
@@ -90,33 +93,69 @@ impl<'a> Side<'a> {
             status: Status::default(),
             kinds: BTreeSet::new(),
             analysis: Analysis::default(),
-            unrestricted: None,
-            index: BTreeMap::new(),
+            files: files.to_vec(),
+            is_compared: Vec::new(),
+            is_restricted: desired.is_some(),
+            index: Vec::new(),
             instances: BTreeSet::new(),
             namespaces: BTreeSet::new(),
             has_rendered: false,
             references: OnceCell::new(),
         };
         let (mut finder, mut trees) = (Finder::default(), Vec::new());
-        for file in files {
-            for document in documents::split(*file, sources.text(*file))? {
-                for mut tree in flatten(document.read()?) {
-                    if side.add(&mut tree, desired) {
-                        finder.look(trees.len(), &document, &tree);
-                        trees.push(tree);
-                    }
-                }
+        for_each_object(sources, files, &mut |document, mut tree| {
+            let is_compared = side.add(&mut tree, desired);
+            side.is_compared.push(is_compared);
+            if is_compared {
+                finder.look(trees.len(), document, &tree);
+                // A clone has no spare capacity.
+                trees.push(tree.clone());
             }
-        }
-        side.unrestricted = (side.is_live && desired.is_none()).then(|| files.to_vec());
-        side.found = finder.finish(&mut |number| trees.get(number).cloned());
+        })?;
+        side.index = (0..side.objects.len()).collect();
+        side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
+        side.found = finder.finish(&mut |number| trees.get(number).cloned()).compacted();
         side.analysis = Analysis::new(&side.found, sources, trees);
         Ok(side)
     }
 
-    /// Returns a live side without the objects of other applications; `None` if it has none.
+    /// Reads the old and the new side of a change, each from its own sources.
+    pub(crate) fn read_both(
+        old: (&'a Sources, SourceId),
+        new: (&'a Sources, SourceId),
+    ) -> Result<[Self; 2], Diagnostics> {
+        /// From so many objects on, reading the new side twice is worth the memory that it saves.
+        const MANY_OBJECTS: usize = 2000;
+        let mut new = Self::read(new.0, &[new.1])?;
+        let is_large = new.objects.len() >= MANY_OBJECTS;
+        // Memory peaks while a side is analysed, and the old side needs only the new side's objects for that.
+        if is_large {
+            new.found = Found::default();
+        }
+        let old = Self::read_within(old.0, &[old.1], Some(&new))?;
+        if is_large {
+            new.found = new.find_again()?;
+        }
+        Ok([old, new])
+    }
+
+    /// Recognises the servers again, keeping only the trees of ConfigMaps.
+    fn find_again(&self) -> Result<Found, Diagnostics> {
+        let (mut finder, mut maps, mut is_compared) = (Finder::default(), Vec::new(), self.is_compared.iter());
+        for_each_object(self.sources, &self.files, &mut |document, mut tree| {
+            if is_compared.next() == Some(&true) {
+                remove_status(&mut tree);
+                finder.look(maps.len(), document, &tree);
+                maps.push(Identity::of(&tree).is_kind("", "ConfigMap").then(|| tree.clone()));
+            }
+        })?;
+        Ok(finder.finish(&mut |number| maps.get_mut(number)?.take()).compacted())
+    }
+
+    /// Returns a live side without the objects of other applications; `None` if they are left out already.
     pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
-        Self::read_within(self.sources, self.unrestricted.as_ref()?, Some(desired)).ok()
+        (self.is_live && !self.is_restricted)
+            .then(|| Self::read_within(self.sources, &self.files, Some(desired)).ok())?
     }
 
     /// Adds an object and removes its status. Returns false for an object that is not compared.
@@ -132,21 +171,19 @@ impl<'a> Side<'a> {
         if identity.kind.is_empty() || is_untouched || live::is_generated(&identity.kind, &value, is_live) {
             return false;
         }
-        if let (yaml::Value::Mapping(tree), Some(value)) = (&mut tree.value, value.as_object_mut()) {
-            tree.remove("status");
-            value.remove("status");
-        }
+        remove_status(tree);
+        value.as_object_mut().and_then(|fields| fields.remove("status"));
         if identity.is_kind("", "Secret") {
             decode_secret(&mut value);
         }
         self.instances.extend(instance(&value).map(str::to_owned));
         self.namespaces.extend(identity.namespace.clone());
         self.has_rendered |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
-        for key in [label(&identity.kind, &identity.name), qualified(&identity, identity.namespace.as_deref())] {
-            self.index.entry(key).or_default().push(self.objects.len());
-        }
-        let schema_error =
-            if is_live { None } else { typed::check(tree).iter().find_map(|error| error.said.first().cloned()) };
+        let schema_error = if is_live {
+            None
+        } else {
+            typed::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
+        };
         let place = Place { document: self.objects.len(), path: FieldPath::root() };
         self.objects.push(Object { identity, place, json: value.to_string().into(), schema_error });
         true
@@ -196,19 +233,24 @@ impl<'a> Side<'a> {
         // An object without a namespace is applied to whichever the user chooses.
         match identity.namespace.as_deref() {
             None => self.named(&identity.kind, &identity.name).rfind(is_same_group),
-            own => [own, None]
-                .into_iter()
-                .find_map(|namespace| self.indexed(&qualified(identity, namespace)).rfind(is_same_group)),
+            own => [own, None].into_iter().find_map(|namespace| {
+                let key = (identity.kind.as_str(), identity.name.as_str(), namespace);
+                self.range(|other| sort_key(other).cmp(&key)).rfind(is_same_group)
+            }),
         }
     }
 
     /// Returns the objects of a kind and name, in any namespace.
-    pub(super) fn named(&self, kind: &str, name: &str) -> impl DoubleEndedIterator<Item = &Object> + use<'_> {
-        self.indexed(&label(kind, name))
+    pub(super) fn named(&self, kind: &str, name: &str) -> Objects<'_> {
+        self.range(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
     }
 
-    fn indexed(&self, key: &str) -> impl DoubleEndedIterator<Item = &Object> + use<'_> {
-        self.index.get(key).into_iter().flatten().filter_map(|index| self.objects.get(*index))
+    /// Returns the objects whose identity compares as equal, by a comparison that agrees with [`sort_key`].
+    fn range(&self, compare: impl Fn(&Identity) -> Ordering) -> Objects<'_> {
+        let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
+        let [start, end] = [Ordering::Equal, Ordering::Greater]
+            .map(|bound| self.index.partition_point(|index| order(index) < Some(bound)));
+        Box::new(self.index.get(start..end).into_iter().flatten().filter_map(|index| self.objects.get(*index)))
     }
 
     pub(super) fn has(&self, kind: &str, name: &str) -> bool {
@@ -245,38 +287,10 @@ impl<'a> Side<'a> {
     }
 }
 
-fn qualified(identity: &Identity, namespace: Option<&str>) -> String {
-    format!("{}/{}", namespace.unwrap_or(""), label(&identity.kind, &identity.name))
+fn sort_key(identity: &Identity) -> (&str, &str, Option<&str>) {
+    (&identity.kind, &identity.name, identity.namespace.as_deref())
 }
 
 fn instance(object: &Value) -> Option<&str> {
     object.at("metadata.labels").field("app.kubernetes.io/instance").as_str()
-}
-
-/// Returns the objects of a document, which may be a list of lists, without copying them.
-fn flatten(document: Node) -> Vec<Node> {
-    let (mut objects, mut pending) = (Vec::new(), vec![document]);
-    while let Some(mut node) = pending.pop() {
-        let yaml::Value::Mapping(fields) = &mut node.value else { continue };
-        match fields.get_mut("items").map(|entry| &mut entry.value.value) {
-            Some(yaml::Value::Sequence(items)) => pending.extend(items.drain(..).rev()),
-            _ => objects.push(node),
-        }
-    }
-    objects
-}
-
-/// Moves `data` to `stringData`, so that both spellings of a Secret compare equal.
-fn decode_secret(secret: &mut Value) {
-    let Some(fields) = secret.as_object_mut() else { return };
-    let mut take =
-        |key: &str| if let Some(Value::Object(map)) = fields.remove(key) { map } else { serde_json::Map::new() };
-    let (mut data, plain) = (take("data"), take("stringData"));
-    for value in data.values_mut() {
-        if let Some(text) = value.as_str().and_then(yaml::base64).and_then(|bytes| String::from_utf8(bytes).ok()) {
-            *value = text.into();
-        }
-    }
-    data.extend(plain);
-    fields.insert("stringData".to_owned(), data.into());
 }

@@ -143,6 +143,8 @@ impl Finder {
         self.traits.insert(place.clone(), Traits::new(object.node, spec));
         let mut workload = Workload { variables, ..Workload::of(object, place, pod, volumes, operated) };
         workload.template = origin.template().map(str::to_owned);
+        containers.shrink_to_fit();
+        workload.volumes.shrink_to_fit();
         self.candidates.push(Candidate { workload, containers, resource });
     }
 

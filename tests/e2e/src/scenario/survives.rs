@@ -125,6 +125,8 @@ struct Said {
     sending: String,
     pause: u64,
     messages: String,
+    #[serde(default, rename = "lossCauses")]
+    loss_causes: Vec<String>,
 }
 
 /// Two cores are slower than the machines for which the pauses hold.
@@ -199,7 +201,11 @@ fn hold(release: &Release, described: &[String], case: &Case, loss: Loss) -> Res
     faults::whole(release, GROUP, case.members)?;
     let mut measured = Measured::default();
     traffic.settle(&mut measured)?;
-    ensure!(said.messages != "lost", "rmq says that messages are lost, and all are there");
+    // A node without a network keeps its page cache, so unflushed messages survive here.
+    ensure!(
+        said.messages != "lost" || said.loss_causes == ["unflushed"],
+        "rmq says that messages are lost, and all are there"
+    );
     Ok(format!("{} without {loss:?}: sending {}, messages {}, as said", case.name, said.sending, said.messages))
 }
 
