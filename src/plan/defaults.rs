@@ -7,22 +7,15 @@ use serde_json::Value;
 
 use super::json::{Lookup, scalar};
 
-/// Maps whose keys are chosen by the user, so that none of them has a default.
-const FREE_FORM: [&str; 9] = [
-    "annotations",
-    "binaryData",
-    "data",
-    "labels",
-    "matchLabels",
-    "nodeSelector",
-    "parameters",
-    "selector",
-    "stringData",
-];
-
-/// Returns true for a key of a free-form map, where an empty string differs from an absent key.
+/// Returns true for a key that the user chose. It has no default, and an empty string differs from its absence.
 pub(super) fn is_free_form(path: &[&str]) -> bool {
-    matches!(path, [.., map, _] if FREE_FORM.contains(map))
+    matches!(
+        path,
+        ["data" | "binaryData" | "stringData" | "parameters", _]
+            | [.., "metadata", "labels" | "annotations", _]
+            | [.., "spec", "nodeSelector" | "selector", _]
+            | [.., "matchLabels", _]
+    )
 }
 
 /// Returns the default of the field at `path`. `parent` is the mapping that lacks the field.

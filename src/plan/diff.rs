@@ -80,6 +80,11 @@ impl Change<'_> {
         self.values().map(|text| Some(Quantity::parse(&text?)?.milli()))
     }
 
+    /// Returns true if the field is removed, or set to one of these values.
+    pub(super) fn is_one_of(&self, valid: &[&str]) -> bool {
+        self.is_removal() || self.new.as_str().is_some_and(|value| valid.contains(&value))
+    }
+
     pub(super) fn is_raised(&self) -> bool {
         matches!(self.amounts(), [Some(old), Some(new)] if new > old)
     }
@@ -103,7 +108,8 @@ impl Change<'_> {
             name.extend([open, &step.key, close]);
         }
         let is_heap = matches!(path.as_slice(), [.., "args" | "command", "-Xms" | "-Xmx" | "-XX:MaxDirectMemorySize"]);
-        let is_secret = path.iter().any(|key| FREE_TEXT.contains(key) && !is_heap);
+        let is_secret =
+            !is_heap && self.steps.iter().any(|step| step.item.is_none() && FREE_TEXT.contains(&step.key.as_str()));
         let [old, new] = self.values();
         let show = |text: Option<String>, value: &Value| match text {
             Some(text) if self.is_public && !is_secret => Some(Some(text)),

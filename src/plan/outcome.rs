@@ -80,7 +80,11 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
         // A new object that repeats a finding of the existing ones is no regression.
         let is_repeated = codes.contains(&finding.code.number)
             && holder.is_none_or(|holder| sides.old.counterpart(&holder.identity).is_none());
-        if known.contains(&own)
+        // Lint cannot attribute config files to a workload without Pods.
+        let is_scaled_to_zero =
+            holder.and_then(|holder| sides.new.workload(holder)).is_some_and(|workload| workload.count() == 0);
+        if is_scaled_to_zero
+            || known.contains(&own)
             || is_repeated
             || finding.object.is_some_and(|index| transition.rejected.contains(&index))
         {

@@ -128,7 +128,7 @@ impl Route<'_> {
             Effect::new(
                 Severity::Stop,
                 say!(
-                    "These Services switch ports at once, while the servers keep using the old ports until they restart"
+                    "These Services switch ports at once: new connections to a server fail until it has restarted with its new port"
                 ),
             )
         };

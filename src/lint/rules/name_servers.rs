@@ -238,8 +238,17 @@ fn wrong_service(
     known_to_some(1, count)
 }
 
+/// Returns true for a name server of another cluster that `namesrv.join` lists.
+fn is_joined(server: &Server<'_>, host: &str) -> bool {
+    let variables = server.pod.items("initContainers").iter().flat_map(|container| container.items("env"));
+    let lists = variables.filter(|variable| variable.get("name").is_some_and(|name| name.as_str() == Some("JOINED")));
+    let mut addresses = lists.filter_map(|variable| variable.get("value")?.as_str()).flat_map(str::split_whitespace);
+    addresses.any(|address| address.rsplit_once(':').is_some_and(|(joined, _)| joined == host))
+}
+
 /// Returns what is wrong with a name that leads to none of these name servers. Without any, nobody can say where they are.
 fn without_service<'a>(scene: &Scene<'a>, server: &Server<'a>, name: &Name<'_>, host: &str) -> Option<Fault> {
+    only_if(!is_joined(server, host))?;
     let (own, named) = (scene.near(server.namespace(), Role::NameServer), scene.service(name.namespace, name.service));
     // Name servers of another namespace are meant only by whoever calls them by their name.
     let namesake =

@@ -274,8 +274,9 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
                 .map(|view| view.side.found.setting(*view.part(role)?.likely_files().first()?, "listenPort"));
             covered_if(context.pair.is_rendered() && old != new)
         }
+        // The clients of a proxy's other port are not affected.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
-            Severity::Stop,
+            if role == Role::Proxy { Severity::Clients } else { Severity::Stop },
             say!("These servers listen on a different port: clients that use the old one lose them"),
         ),
         _ => return None,

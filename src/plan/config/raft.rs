@@ -1,7 +1,7 @@
 //! Assesses a changed list of Raft peers.
 //!
 //! DLedger has no membership change: each peer counts votes against the list that it read at startup. During a rollout,
-//! old and new peers therefore disagree about the quorum.
+//! old and new peers therefore disagree about the quorum. The page of RMQ401 has what `cargo xtask e2e change` observed.
 
 use super::addresses::domain_change;
 use crate::diagnostic::say;
@@ -69,7 +69,9 @@ pub(super) fn controllers(old: &str, new: &str) -> Verdict {
         Membership::Replaced => replaced(old, new),
         Membership::Shrunk => harmful(
             Severity::Stop,
-            say!("The controllers lose their quorum during the rollout, so no master can be elected meanwhile"),
+            say!(
+                "The controllers lose their quorum until the remaining ones restart, so no master can be elected meanwhile"
+            ),
         ),
         Membership::GrownByMajority => harmful(
             Severity::Stop,
@@ -80,7 +82,7 @@ pub(super) fn controllers(old: &str, new: &str) -> Verdict {
         Membership::Grown | Membership::ShrunkSafely => harmful(
             Severity::Restart,
             say!(
-                "Raft membership changes, which DLedger does not support: old and new controllers disagree about the quorum during the rollout"
+                "The controllers change their Raft peers by restarting: old and new ones disagree about the quorum until the rollout ends"
             ),
         ),
     }

@@ -7,7 +7,7 @@ use crate::plan::comparison::{Comparison, View};
 use crate::plan::json::Lookup;
 use crate::plan::ledger::{Ledger, Rank};
 use crate::plan::transition::Transition;
-use crate::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
 use crate::plan::workload::scaling;
 use crate::plan::{Effect, Severity, side, topics};
 
@@ -24,9 +24,7 @@ pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
         _ if is_monitoring(new) => Verdict::Harmless("it only affects monitoring"),
         _ if new.workload().is_some() => scaling::added(sides, new),
         "Service" => service::added(new),
-        "Ingress" if new.is_auxiliary() => {
-            harmful(Severity::Small, say!("These Services expose ports outside the Kubernetes cluster"))
-        }
+        "Ingress" if new.is_auxiliary() => service::exposed(),
         _ if new.is_auxiliary() => Verdict::Harmless("no message passes through this component"),
         "Job" if new.component() == Some("topics") => {
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")

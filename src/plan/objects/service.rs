@@ -17,6 +17,7 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
     match path {
         ["type"] if !old.is_outside() && new.is_outside() => exposed(),
         ["selector" | "ports" | "type", ..] if is_rerouted => Verdict::Covered,
+        ["ports", _, "protocol" | "appProtocol"] => UNKNOWN,
         ["ports" | "type", ..] if pair.new.is_auxiliary() => super::auxiliary_change(),
         ["ports", ..] if old.is_headless && new.is_headless => {
             Verdict::Harmless("clients of a headless Service connect to the Pods directly")
@@ -26,8 +27,8 @@ pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, trans
         ["ports", ..] => {
             harmless_if(old.ports.iter().all(|port| is_kept(port, new)), "every existing port keeps its target")
         }
-        ["sessionAffinity" | "sessionAffinityConfig", ..] => {
-            Verdict::Harmless("RocketMQ clients keep long-lived connections")
+        ["sessionAffinity"] => {
+            harmless_if(change.is_one_of(&["None", "ClientIP"]), "RocketMQ clients keep long-lived connections")
         }
         ["publishNotReadyAddresses"] => harmless_if(change.new == true && new.is_headless, "names resolve earlier"),
         ["loadBalancerSourceRanges" | "loadBalancerIP" | "loadBalancerClass" | "externalTrafficPolicy"]
@@ -67,8 +68,8 @@ fn service<'a>(view: &View<'a>) -> Option<&'a Service> {
     view.side.found.service_at(&view.object.place)
 }
 
-fn exposed() -> Verdict {
-    harmful(Severity::Small, say!("These Services expose ports outside the Kubernetes cluster"))
+pub(super) fn exposed() -> Verdict {
+    harmful(Severity::Small, say!("These objects expose RocketMQ or its dashboard outside the Kubernetes cluster"))
 }
 
 fn is_kept(port: &ServicePort, new: &Service) -> bool {

@@ -8,7 +8,7 @@ use crate::diagnostic::say;
 use crate::foreign::Part;
 use crate::plan::comparison::View;
 use crate::plan::diff::Change;
-use crate::plan::json::{ABSENT, Lookup};
+use crate::plan::json::{ABSENT, Lookup, scalar};
 use crate::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
 use crate::plan::{Severity, config};
 
@@ -44,7 +44,9 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
         _ if image::follows_version(context, path, change, &container) => {
             Verdict::Harmless("the path follows the version of the image")
         }
-        ["imagePullPolicy"] => harmless_if(change.new != "Never", "the image is pulled if it is missing"),
+        ["imagePullPolicy"] => {
+            harmless_if(change.is_one_of(&["Always", "IfNotPresent"]), "the image is pulled if it is missing")
+        }
         ["ports" | "volumeMounts"] if change.is_reordered => Verdict::Harmless("the order has no meaning"),
         ["resources", bound @ ("requests" | "limits"), resource] => {
             resources(context, &container, [bound, resource], change)
@@ -59,6 +61,7 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
         }
         ["args" | "command", option] if server.is_some() => jvm::option(context, &container, option, &change.values()),
         ["env", variable] | ["env", variable, "value"] => environment(context, &container, variable),
+        ["ports", port, ..] if port.contains("metrics") => metrics_port(context, &container),
         ["ports", _, rest @ ..] => {
             let binds_node = matches!(rest, ["hostPort" | "hostIP"])
                 || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
@@ -76,7 +79,9 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
         }
         ["securityContext", rest @ ..] => pod::security_context(context, rest, change),
         ["volumeMounts", "/run/tls"] if is_rendered => covered_if(jvm::is_tls_switched(pair)),
-        ["volumeMounts", "/run/rocketmq"] if is_rendered => covered_if(pair.sides.acl_switch().is_some()),
+        ["volumeMounts", "/run/rocketmq" | "/run/broker.conf"] if is_rendered => {
+            covered_if(pair.sides.acl_switch().is_some())
+        }
         ["volumeMounts", ..] => covered_if(matches!(context.store, Store::Moved(_))),
         ["terminationMessagePath" | "terminationMessagePolicy"] => {
             Verdict::Harmless("it only affects the Pod's status")
@@ -87,6 +92,21 @@ pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&s
 
 fn find<'a>(view: &'a View<'_>, list: &str, name: &str) -> &'a Value {
     view.value.pod_spec().items(list).iter().find(|container| container.at("name") == name).unwrap_or(&ABSENT)
+}
+
+/// Prometheus and the metrics Service find the port by its name, so it must match the server's configuration.
+fn metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
+    let Some(part) = container.server.filter(|_| context.has_known_config) else { return UNKNOWN };
+    let setting = |key| context.pair.new.side.found.setting(*part.likely_files().first()?, key);
+    let configured =
+        setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
+    let declared =
+        container.new.items("ports").iter().find(|port| port.at("name") == "metrics" && port.at("hostPort").is_null());
+    let is_tcp = declared.is_none_or(|port| port.text("protocol").is_none_or(|protocol| protocol == "TCP"));
+    harmless_if(
+        is_tcp && declared.and_then(|port| scalar(port.at("containerPort"))) == configured,
+        "it is the configured metrics port",
+    )
 }
 
 /// Returns true if a probe refers to a port by a name that now has another number, or none.

@@ -18,7 +18,12 @@ pub(super) fn option(
     name: &str,
     values: &[Option<String>; 2],
 ) -> Verdict {
-    let size = |argument: &Option<String>| java_size(&argument.as_deref()?.replace('=', ""), name);
+    let size = |argument: &Option<String>| {
+        let argument = argument.as_deref()?.replace('=', "");
+        // The JVM does not start with any other suffix.
+        let unit = argument.strip_prefix(name)?.trim_start_matches(|ch: char| ch.is_ascii_digit()).to_ascii_lowercase();
+        java_size(&argument, name).filter(|_| ["", "k", "m", "g", "t"].contains(&unit.as_str()))
+    };
     let [old, new] = values.each_ref().map(size);
     let has_known_heap =
         container.server.and_then(|part| part.container.as_ref()).is_some_and(|own| own.memory.jvm.is_some());

@@ -187,6 +187,14 @@ fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["spec", "persistentVolumeClaimRetentionPolicy", _] => {
             harmless_if(change.old == "Delete", "it protects the data")
         }
+        ["spec", _, "type"]
+            if !change.is_one_of(&[
+                "RollingUpdate",
+                if context.new.identity.kind == "Deployment" { "Recreate" } else { "OnDelete" },
+            ]) =>
+        {
+            UNKNOWN
+        }
         ["spec", "updateStrategy" | "strategy" | "paused", ..] => strategy(context),
         _ => UNKNOWN,
     }

@@ -127,7 +127,9 @@ fn volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>)
         }
         // `rmq` fits the log rotation to the volume.
         (_, ["emptyDir", "sizeLimit"]) => harmless_if(
-            change.is_raised() || change.is_removal() || (is_rendered && name == "logs"),
+            change.is_raised()
+                || change.is_removal()
+                || (is_rendered && name == "logs" && !change.amounts().contains(&None)),
             "the volume stays large enough",
         ),
         (_, ["secret" | "projected", ..]) => unknown_secret(),
@@ -187,7 +189,10 @@ pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Ch
         ["runAsUser" | "runAsGroup" | "fsGroup"] => {
             unknown(say!("existing files keep their owner, so the server may be unable to write them"))
         }
-        ["allowPrivilegeEscalation" | "fsGroupChangePolicy"] => Verdict::Harmless("RocketMQ does not depend on it"),
+        ["allowPrivilegeEscalation"] => Verdict::Harmless("RocketMQ does not depend on it"),
+        ["fsGroupChangePolicy"] => {
+            harmless_if(change.is_one_of(&["OnRootMismatch"]) && !change.is_removal(), "volumes are mounted sooner")
+        }
         ["seccompProfile", "type"] => {
             harmless_if(change.new == "RuntimeDefault", "RocketMQ runs under the default seccomp profile")
         }

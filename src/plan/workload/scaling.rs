@@ -154,7 +154,14 @@ impl Leaving<'_> {
         if self.view.part(Role::Proxy).is_some() {
             return unknown(say!("these proxies run a broker in the same process"));
         }
-        if self.ordinals.start > self.workload.count() / 2 {
+        // If the list of peers shrinks too, `config` reports the transition.
+        let new = self.sides.new;
+        let mut parts =
+            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.found.parts_of(workload));
+        let peers = parts.find_map(|part| new.found.common_setting(part, "controllerDLegerPeers"));
+        let peers =
+            peers.and_then(|peers| u32::try_from(peers.split(';').count()).ok()).unwrap_or(self.workload.count());
+        if self.ordinals.start > peers / 2 {
             return self
                 .effect(
                     Severity::Restart,

@@ -26,6 +26,10 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
     let (Some([one, other]), Some([before, after])) = (pair.parts(Role::Broker), pair.workloads()) else {
         return if pair.old.parts().any(|part| old.found.keeps_files(part)) { Store::Unknown } else { Store::None };
     };
+    // Without Pods, no config file can be attributed to the workload.
+    if before.count() == 0 || after.count() == 0 {
+        return Store::Unknown;
+    }
     let lost = |message, help| Effect::new(Severity::Loss, message).help(help);
     match (entries(&old.found, old.sources, one), entries(&new.found, new.sources, other)) {
         (Ok(before), Ok(after)) if ELECTING.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
