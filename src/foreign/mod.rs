@@ -152,7 +152,9 @@ impl Found {
     pub(crate) fn compacted(mut self) -> Self {
         // A clone has no spare capacity.
         fn compact<T: Clone>(items: &mut Vec<T>) {
-            items.iter_mut().for_each(|item| *item = item.clone());
+            for item in items.iter_mut() {
+                *item = item.clone();
+            }
             items.shrink_to_fit();
         }
         self.parts.iter_mut().for_each(|part| part.evidence = Vec::new());

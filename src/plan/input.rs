@@ -14,7 +14,9 @@ pub(super) fn for_each_object(
 ) -> Result<(), Diagnostics> {
     for file in files {
         for document in documents::split(*file, sources.text(*file))? {
-            flatten(document.read()?).into_iter().for_each(|object| visit(&document, object));
+            for object in flatten(document.read()?) {
+                visit(&document, object);
+            }
         }
     }
     Ok(())
