@@ -6,6 +6,7 @@
 //! `secret` finds.
 
 pub mod addresses;
+#[cfg(feature = "chinese")]
 pub mod assessment;
 pub mod concise;
 #[cfg(feature = "cli")]
