@@ -34,7 +34,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let world = &stage.world;
     let [old, new] = files.map(|file| file.canonicalize().with_context(|| file.display().to_string()));
     let files = [old?, new?];
-    measured.notes.push(format!("rmq plan: {}", Plan::ask(&world.tools, &files)?.summary));
+    measured.notes.push(format!("rmq plan: {}", Plan::ask(&world.tools, &files, &[])?.summary));
     let small = manifest::small_values(&world.tools).display().to_string();
     let [old, new] = files.map(|file| {
         // What the files say counts more than the size of a test.

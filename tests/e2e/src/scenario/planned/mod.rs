@@ -58,10 +58,10 @@ struct Effect {
 }
 
 impl Plan {
-    /// Asks `rmq` what comes of a change from one file to another.
-    pub fn ask(tools: &Tools, files: &[impl AsRef<Path>; 2]) -> Result<Self> {
+    /// Runs `rmq plan` on two files, with additional flags.
+    pub fn ask(tools: &Tools, files: &[impl AsRef<Path>; 2], flags: &[&str]) -> Result<Self> {
         let [old, new] = files.each_ref().map(|file| file.as_ref().to_str().context("a path that is no text"));
-        let printed = manifest::print(tools, &["plan", old?, new?, "-o", "json"], "")?;
+        let printed = manifest::print(tools, &[&["plan", old?, new?, "-o", "json"], flags].concat(), "")?;
         serde_json::from_str(&printed).context("rmq plan prints something else")
     }
 
@@ -104,7 +104,8 @@ fn differences(world: &World, change: &str, namespace: &str) -> Result<Vec<Strin
         Ok(file)
     };
     let files = [values("-")?, values("+")?];
-    let plan = Plan::ask(&world.tools, &files)?;
+    // The names of PersistentVolumes contain the namespace.
+    let plan = Plan::ask(&world.tools, &files, &["-n", namespace])?;
     let [old, new] = files
         .map(|file| manifest::render(&world.tools, Release::NAME, namespace, &["-f", &file.display().to_string()]));
     let (old, new) = (old?, new?);

@@ -26,7 +26,7 @@ pub fn difference(world: &World, example: &str) -> Result<Option<String>> {
     std::fs::write(&live, read_back(world, &namespace, &objects)?)?;
     world.vacate_namespace(&namespace)?;
     let Plan { summary, effects, restarts, changed, added, unknown } =
-        Plan::ask(&world.tools, &[live, PathBuf::from(example)])?;
+        Plan::ask(&world.tools, &[live, PathBuf::from(example)], &[])?;
     let is_unchanged = effects.is_empty() && restarts.is_empty() && changed == 0 && added == 0 && unknown.is_empty();
     Ok((!is_unchanged).then(|| {
         format!(
