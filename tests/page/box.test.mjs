@@ -7,6 +7,17 @@ import { ROOT } from "./browser.mjs";
 import { begin, bring, fresh, paste, tab, TELEPHONE, textOf, values, waitFor } from "./user.mjs";
 
 const STREAM = "The stream of manifests";
+const NAME_SERVER = `---
+apiVersion: v1
+kind: Service
+metadata: {name: namesrv, namespace: mq}
+spec: {selector: {app: namesrv}, ports: [{port: 9876}]}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: namesrv, namespace: mq, labels: {app: namesrv}}
+spec: {containers: [{name: namesrv, image: "apache/rocketmq:5.3.0", command: [sh, mqnamesrv]}]}
+`;
 const read = (path) => readFileSync(join(ROOT, path), "utf8");
 const activeLine = (page) => page.getByRole("textbox", { name: STREAM }).evaluate((editor) => editor.querySelector(".cm-activeLine")?.textContent);
 
@@ -54,6 +65,8 @@ export const tests = {
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the line of the finding");
     await paste(page, STREAM, read("tests/lint/grown.yaml"));
     await tab(page, "Connect");
+    await page.locator(".verdict").getByText("may work").waitFor();
+    await paste(page, STREAM, read("tests/lint/grown.yaml") + NAME_SERVER);
     await page.locator(".verdict").getByText("errors remain").waitFor();
     await tab(page, "Map");
     await paste(page, STREAM, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");

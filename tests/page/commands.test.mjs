@@ -79,10 +79,10 @@ export const tests = {
     await tab(page, "Change");
     await page.locator("#panel").getByText("Nothing changes.").waitFor();
     await paste(page, "Values as YAML", "broker: {groups: 2}\n");
-    await page.locator("#panel").getByText("New brokers join.").waitFor();
+    await page.locator("#panel").getByText("A broker group is added.").waitFor();
     await page.getByRole("button", { name: "This is what runs now" }).click();
     await paste(page, "Values as YAML", "broker: {groups: 1}\n");
-    await page.locator("#panel").getByText(/^Messages that nobody has read yet stay/).waitFor();
+    await page.locator("#panel").getByText(/^Brokers are removed, and their unconsumed messages stay/).waitFor();
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.locator("#panel").getByRole("button", { name: "Open a file" }).click()]);
     await chooser.setFiles({ name: "web.yaml", mimeType: "text/yaml", buffer: Buffer.from("apiVersion: v1\nkind: Service\nmetadata: {name: web}\n") });
     await page.locator("#panel").getByText("These two do not describe the same cluster").waitFor();

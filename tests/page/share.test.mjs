@@ -60,12 +60,12 @@ export const tests = {
   "the test of the card runs, and an address in it stays text": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     const manifests = readFileSync(join(ROOT, "tests/lint/healthy-outside.yaml"), "utf8");
-    const opened = manifests.replace("  ports: [{name: clients, port: 9876}]", "  type: NodePort\n  ports: [{name: clients, port: 9876, nodePort: 30876}]");
-    await bring(page, opened.replace(/brokerIP1=.*/, () => "brokerIP1=a'$(echo)b"));
+    await bring(page, manifests.replaceAll("mq-namesrv", () => "a'$(echo)b"));
     await tab(page, "Connect");
+    await page.getByRole("button", { name: "in the namespace of the cluster" }).click();
     await fresh(page);
     const test = (await card(page))["A test, from where the program runs"];
-    assert.match(execFileSync("sh", ["-c", `nc() { echo "$2 $3"; }; ${test}`], { encoding: "utf8" }), /^a'\$\(echo\)b 30911$/m);
+    assert.match(execFileSync("sh", ["-c", `nc() { echo "$2 $3"; }; ${test}`], { encoding: "utf8" }), /^a'\$\(echo\)b\.shop\.svc\.cluster\.local 9876$/m);
   },
 
   "what Share says goes away": async ({ serve, open }) => {
