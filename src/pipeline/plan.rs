@@ -10,9 +10,6 @@ use crate::source::{SourceId, Sources};
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node};
 
-/// The name of a cluster whose values give none.
-const DEFAULT_NAME: &str = "rocketmq";
-
 /// Returns the effects of a change from one description of a cluster to another: values, or manifests of any chart.
 ///
 /// # Diagnostics
@@ -110,7 +107,7 @@ fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease)
             };
             if name.is_some() && fits(&requested.name, &release.name) && fits(&requested.namespace, &release.namespace)
             {
-                if name == Some(DEFAULT_NAME) {
+                if name == Some(RequestedRelease::DEFAULT_NAME) {
                     return Some(release);
                 }
                 first.get_or_insert(release);

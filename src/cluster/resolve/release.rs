@@ -7,7 +7,6 @@ use crate::cluster::{Release, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::values::Located;
 
-const DEFAULT_NAME: &str = "rocketmq";
 const DEFAULT_NAMESPACE: &str = "default";
 
 /// The name and namespace that the caller asked for, if it did.
@@ -29,6 +28,9 @@ struct Wish<'a> {
 }
 
 impl RequestedRelease {
+    /// The name of a cluster when neither the request nor the values give one.
+    pub(crate) const DEFAULT_NAME: &str = "rocketmq";
+
     /// Returns the Kubernetes namespace of objects that name none, where the caller is sure of it.
     pub fn known_namespace(&self) -> Option<&str> {
         self.namespace.as_deref().or_else(|| self.helm_wish())
@@ -70,7 +72,7 @@ pub(super) fn release(
     diagnostics: &mut Diagnostics,
 ) -> Option<Release> {
     let loaded = input.loaded;
-    let name = agree("name", requested.name_wish(), loaded.name.as_ref(), DEFAULT_NAME);
+    let name = agree("name", requested.name_wish(), loaded.name.as_ref(), RequestedRelease::DEFAULT_NAME);
     let namespace = agree("namespace", requested.namespace_wish(), loaded.namespace.as_ref(), DEFAULT_NAMESPACE);
     let release = match (name, namespace) {
         (Ok(name), Ok(namespace)) => Release { name, namespace },
