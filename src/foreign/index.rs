@@ -35,7 +35,8 @@ pub(super) struct Index {
     readers: ByNamespace,
     /// Parts by the config files that are mounted in their containers.
     holders: ByNamespace,
-    counted: BTreeMap<(Option<String>, Selector), Numbers>,
+    /// What the selector of each workload selects.
+    counted: Vec<Numbers>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -75,7 +76,7 @@ fn words(workload: &Workload) -> Vec<String> {
 }
 
 impl Index {
-    fn of(found: &Found) -> Self {
+    fn of<'a>(found: &'a Found) -> Self {
         let mut index = Self { mounting: finder::mounting(found.workloads.iter()), ..Self::default() };
         for (number, workload) in found.workloads.iter().enumerate() {
             for word in words(workload) {
@@ -96,9 +97,12 @@ impl Index {
             near.filter(|number| found.workloads.get(*number).is_some_and(|one| selector.matches(&one.labels))).count()
         });
         index.large_groups = large_groups;
-        for workload in &found.workloads {
-            index.count(found, workload);
-        }
+        let mut known = BTreeMap::new();
+        let count = |workload: &'a Workload| {
+            let Workload { selector: Some(selector), identity, .. } = workload else { return Numbers::default() };
+            *known.entry((near(identity), selector)).or_insert_with(|| index.count(found, workload, selector))
+        };
+        index.counted = found.workloads.iter().map(count).collect();
         index
     }
 
@@ -150,19 +154,14 @@ impl Index {
     }
 
     /// Counts the Pods that the selector of a workload selects.
-    fn count(&mut self, found: &Found, workload: &Workload) {
-        let Some(selector) = &workload.selector else { return };
-        let key = (workload.identity.namespace.clone(), selector.clone());
-        if self.counted.contains_key(&key) {
-            return;
-        }
+    fn count(&self, found: &Found, workload: &Workload, selector: &Selector) -> Numbers {
         let mut numbers = Numbers::default();
         for (number, other) in self.selected(found, workload, selector) {
             numbers.first = numbers.first.or(Some(number));
             numbers.other = numbers.other.or_else(|| (other.selector.as_ref() != Some(selector)).then_some(number));
             numbers.pods = numbers.pods.saturating_add(other.count());
         }
-        self.counted.insert(key, numbers);
+        numbers
     }
 
     /// Returns the word by which the Pods behind a Service are found.
@@ -241,9 +240,9 @@ impl Found {
 
     /// Returns what the selector by which a workload knows its Pods counts.
     pub fn counted(&self, workload: &Workload) -> Counted<'_> {
-        let Some(selector) = &workload.selector else { return Counted::default() };
-        let key = (workload.identity.namespace.clone(), selector.clone());
-        let Numbers { first, other, pods } = self.index().counted.get(&key).copied().unwrap_or_default();
+        let own = at(&self.workloads, &workload.place, |workload| &workload.place);
+        let numbers = own.and_then(|(number, _)| self.index().counted.get(number));
+        let Numbers { first, other, pods } = numbers.copied().unwrap_or_default();
         let get = |number: Option<usize>| self.workloads.get(number?);
         Counted { first: get(first), other: get(other), pods }
     }

@@ -49,6 +49,7 @@ pub(crate) use config_keys::{ELECTING, Entries, entries, entries_of};
 pub use container::{Container, texts};
 pub use environment::{Environment, Variable, refers_to};
 pub use evidence::{Evidence, Sign};
+pub(crate) use finder::Detail;
 pub use finder::Finder;
 pub use group::{Membership, Spread};
 pub use index::Counted;
@@ -148,21 +149,18 @@ pub struct Unsure {
 }
 
 impl Found {
-    /// Frees spare capacity and the evidence of the parts, for a caller that holds the results for two large inputs.
-    pub(crate) fn compacted(mut self) -> Self {
-        // A clone has no spare capacity.
-        fn compact<T: Clone>(items: &mut Vec<T>) {
-            for item in items.iter_mut() {
-                *item = item.clone();
-            }
-            items.shrink_to_fit();
-        }
-        self.parts.iter_mut().for_each(|part| part.evidence = Vec::new());
-        self.parts.shrink_to_fit();
-        compact(&mut self.workloads);
-        compact(&mut self.services);
-        compact(&mut self.config_maps);
-        self
+    /// Removes every workload whose index is not in a sorted list.
+    pub(crate) fn retain_workloads(&mut self, indexes: &[usize]) {
+        self.parts.retain_mut(|part| indexes.binary_search(&part.workload).map(|new| part.workload = new).is_ok());
+        let mut index = 0..;
+        self.workloads.retain(|_| index.next().is_some_and(|index| indexes.binary_search(&index).is_ok()));
+        self.index = OnceCell::new();
+    }
+
+    /// Returns the first workload with brokers among those with these indexes: it names their cluster.
+    pub(crate) fn first_broker(&self, indexes: &[usize]) -> Option<&Workload> {
+        let mut workloads = indexes.iter().filter_map(|index| self.workloads.get(*index));
+        workloads.find(|workload| self.parts_of(workload).any(|part| part.role == Role::Broker))
     }
 
     /// Returns the workload of a part.

@@ -144,6 +144,12 @@ impl Workload {
         }
     }
 
+    /// Returns `NAMESPACE/NAME`, or the name alone if the manifest has no namespace.
+    pub(crate) fn qualified_name(&self) -> String {
+        let Identity { namespace, name, .. } = &self.identity;
+        namespace.as_ref().map_or_else(|| name.clone(), |namespace| format!("{namespace}/{name}"))
+    }
+
     /// Returns the volume that a container of its Pods mounts.
     pub(crate) fn volume(&self, mount: &Mount) -> Option<&Volume> {
         self.volumes.iter().find(|volume| volume.name == mount.volume)

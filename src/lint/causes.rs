@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::Diagnostics;
+use crate::diagnostic::{Code, Diagnostics};
 use crate::source::{Location, SourceId};
 
 /// A cause and what follows from it, by their numbers, where both are said of one file.
@@ -32,16 +32,22 @@ const SHARED: [u16; 4] = [302, 303, 305, 702];
 
 /// Takes out what only follows from something else, and what was said already.
 pub fn causes(findings: &Diagnostics) -> Diagnostics {
-    let places: BTreeSet<(u16, Option<Location>)> =
-        findings.iter().map(|found| (found.code.number, found.location)).collect();
+    let mut is_cause = is_root_cause(findings.iter().map(|found| (found.code, found.location)));
+    findings.iter().filter(|found| is_cause(found.code, found.location)).cloned().collect()
+}
+
+/// Returns the filter of [`causes`] for these findings. Call it once for each of them, in order.
+pub(crate) fn is_root_cause<I: Iterator<Item = (Code, Option<Location>)>>(
+    findings: I,
+) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
+    let places: BTreeSet<(u16, Option<Location>)> = findings.map(|(code, location)| (code.number, location)).collect();
     let files: BTreeSet<(u16, Option<SourceId>)> =
         places.iter().map(|(number, place)| (*number, place.map(|place| place.source))).collect();
     let mut said = BTreeSet::new();
-    let causes = findings.iter().filter(|found| {
-        let (number, file) = (found.code.number, found.location.map(|place| place.source));
+    move |Code { number, .. }, location| {
+        let file = location.map(|place| place.source);
         !IN_FILE.iter().any(|(cause, follows)| *follows == number && files.contains(&(*cause, file)))
-            && !AT_PLACE.iter().any(|(cause, follows)| *follows == number && places.contains(&(*cause, found.location)))
-            && (!SHARED.contains(&number) || file.is_none() || said.insert((number, found.location)))
-    });
-    causes.cloned().collect()
+            && !AT_PLACE.iter().any(|(cause, follows)| *follows == number && places.contains(&(*cause, location)))
+            && (!SHARED.contains(&number) || file.is_none() || said.insert((number, location)))
+    }
 }

@@ -4,7 +4,7 @@ use crate::diagnostic::Code;
 
 macro_rules! codes {
     ($($constant:ident = $number:literal $name:literal;)+) => {
-        $(pub(super) const $constant: Code = Code { number: $number, name: $name };)+
+        $(pub(crate) const $constant: Code = Code { number: $number, name: $name };)+
         /// Every code that only manifests of others can give.
         pub const CODES: &[Code] = &[$($constant),+];
     };

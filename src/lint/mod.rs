@@ -4,7 +4,7 @@
 //! gives no finding, and one cause is one finding.
 
 mod causes;
-mod code;
+pub(crate) mod code;
 mod ignore;
 mod kind;
 mod rules;
@@ -13,12 +13,13 @@ mod server;
 mod settings;
 
 use crate::cluster::Role;
-use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, say};
 use crate::foreign::{Config, ConfigText, Found};
 use crate::source::Sources;
 use crate::yaml::Node;
 
 pub use causes::causes;
+pub(crate) use causes::is_root_cause;
 pub use code::CODES;
 pub(crate) use code::MESSAGE_LOSS;
 pub use ignore::known;
@@ -51,5 +52,17 @@ pub fn judge(found: &Found, sources: &Sources, documents: &[Node], files: &[(Rol
         Config::Unknown(why) => Some(say!("{}: {}", server.workload.identity, why)),
         _ => None,
     });
-    Judged { findings: rules::run(&scene).into_iter().collect(), unmounted, unseen: unseen.collect() }
+    let mut findings = Diagnostics::new();
+    rules::run(&scene, &mut |finding| findings.push(finding));
+    Judged { findings, unmounted, unseen: unseen.collect() }
+}
+
+/// As [`judge`] without config files, for a caller that keeps only a part of each finding.
+pub(crate) fn for_each_finding(
+    found: &Found,
+    sources: &Sources,
+    documents: &[Node],
+    report: &mut dyn FnMut(Diagnostic),
+) {
+    rules::run(&Scene::of(found, sources, documents, &[]), report);
 }

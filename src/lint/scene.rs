@@ -55,7 +55,8 @@ impl<'a> Scene<'a> {
             .parts
             .iter()
             .filter_map(|part| Server::of(found, sources, part, object(&found.workload(part)?.place)?));
-        let servers: Vec<Server<'a>> = servers.collect();
+        let mut servers: Vec<Server<'a>> = servers.collect();
+        servers.shrink_to_fit();
         let read: BTreeSet<_> = servers
             .iter()
             .flat_map(|server| server.part.files())

@@ -67,6 +67,7 @@ impl Settings {
             }
         };
         entries.truncate(MOST_LINES);
+        entries.shrink_to_fit();
         Self { role: part.role, version, entries: Entries(entries), extent, is_checked }
     }
 

@@ -8,8 +8,8 @@ use crate::clients::discovery;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, RequestedRelease, Role};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
-use crate::documents;
-use crate::foreign::{Finder, Found, Part};
+use crate::documents::{self, Identity};
+use crate::foreign::{Finder, Found, Part, Workload};
 use crate::render::{self, Rendered};
 use crate::source::{SourceId, Sources};
 use crate::values::Input;
@@ -37,11 +37,37 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
         Err(error) => return Report::failed(error),
     };
     let (_, findings) = lint::addresses(sources, &files);
-    let (found, trees) = discover(sources, &files);
+    let (mut found, trees) = discover(sources, &files);
+    let selection = select_cluster(&mut found, &trees, release);
     let unknown = found.parts.iter().filter(|part| part.role == Role::Broker && found.listens(part, 0).is_none());
     let left_out = unknown.filter_map(|part| left_out(&found, part)).collect();
     let connectivity = discovery::connectivity(&found, &trees, release.known_namespace()).ok_or_else(no_broker);
-    Report::from(connectivity).after(left_out).after(findings)
+    Report::from(connectivity).after(left_out).after(selection).after(findings)
+}
+
+/// Keeps one of several independent clusters: the first that has the requested name and namespace.
+fn select_cluster(found: &mut Found, trees: &[Node], release: &RequestedRelease) -> Diagnostics {
+    let clusters = discovery::clusters(found, trees);
+    let is_requested = |broker: &Workload| {
+        let Identity { name, namespace, .. } = &broker.identity;
+        let is_named =
+            |wanted: &String| name == wanted || broker.labels.get("app.kubernetes.io/instance") == Some(wanted);
+        let is_in = |wanted: &String| namespace.as_ref().is_none_or(|own| own == wanted);
+        release.name.as_ref().is_none_or(is_named) && release.namespace.as_ref().is_none_or(is_in)
+    };
+    let requested: Vec<_> = clusters.iter().filter(|one| found.first_broker(one).is_some_and(is_requested)).collect();
+    let Some(selected) = requested.first().copied().or(clusters.first()) else { return Diagnostics::new() };
+    let warning = found.first_broker(selected).filter(|_| requested.len() != 1).map(|broker| {
+        let message = say!(
+            "the input has {} independent clusters: showing the one with {}",
+            clusters.len(),
+            broker.qualified_name()
+        );
+        let help = "select a cluster with `-n`, or pass its release name or the name of its first broker workload";
+        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(broker.location).help(help)
+    });
+    found.retain_workloads(selected);
+    warning.into_iter().collect()
 }
 
 fn from_values(cluster: &Cluster) -> Report<Connectivity> {

@@ -5,6 +5,7 @@ mod values;
 use std::collections::BTreeSet;
 
 use super::expand::{self, OwnObject};
+use crate::clients::discovery;
 use crate::cluster::model::Model;
 use crate::cluster::survival::Setup;
 use crate::cluster::{Fact, Role, checks};
@@ -83,7 +84,7 @@ pub(super) fn addresses(sources: &Sources, files: &[SourceId]) -> (Found, Diagno
 /// `INVALID_YAML`.
 pub(super) fn setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
     let Seen { done, found, texts } = look(sources, files, &BTreeSet::new());
-    let mut setup = Setup::of_manifests(&found, sources);
+    let mut setup = Setup::of_manifests(&found, sources, &discovery::clusters(&found, &texts.trees));
     let mut findings = checks::judge(setup.model());
     findings.extend(lint::judge(&found, sources, &texts.trees, &texts.loose).findings);
     setup.consider(&lint::causes(&findings), &lint::MESSAGE_LOSS);

@@ -1,16 +1,16 @@
 //! What `lint`, `survives` and `addresses` say about one side, reduced to what a comparison needs.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use super::findings::{Collector, Finding};
 use crate::clients::discovery::{self, BlockedConnection};
 use crate::cluster::model::Model;
 use crate::cluster::reach::{Position, Verdict};
 use crate::cluster::survival::{self, Loss, Outcome};
 use crate::cluster::{Role, checks};
-use crate::diagnostic::{self, Code, Diagnostics, Sentence};
 use crate::foreign::{Found, Part, Workload};
 use crate::lint;
-use crate::source::{SourceId, Sources};
+use crate::source::Sources;
 use crate::values::Mode;
 use crate::yaml::Node;
 
@@ -32,15 +32,6 @@ pub(super) struct Analysis {
     pub(super) is_measured: bool,
     /// How many dashboards require no login.
     pub(super) open_dashboards: usize,
-}
-
-/// A warning or error of lint.
-pub(super) struct Finding {
-    pub(super) code: Code,
-    pub(super) is_error: bool,
-    pub(super) message: Sentence,
-    /// The index of the object that contains it.
-    pub(super) object: Option<usize>,
 }
 
 #[derive(Clone, Copy)]
@@ -82,7 +73,8 @@ fn pod_key(workload: &Workload, pod: &str) -> String {
 impl Analysis {
     /// `trees` holds one object per element.
     pub(super) fn new(found: &Found, sources: &Sources, trees: Vec<Node>) -> Self {
-        let mut diagnostics = lint::judge(found, sources, &trees, &[]).findings;
+        let mut findings = Collector::default();
+        lint::for_each_finding(found, sources, &trees, &mut |finding| findings.add(&finding));
         let reaches = discovery::verdicts(found, &trees).into_iter().flatten();
         let mut analysis = Self {
             access: reaches
@@ -95,8 +87,8 @@ impl Analysis {
         let starts: Vec<_> =
             trees.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
         let model = Model::of_manifests(found, sources);
-        diagnostics.extend(checks::judge(&model));
-        analysis.findings = findings(&lint::causes(&diagnostics), &starts);
+        checks::judge(&model).iter().for_each(|finding| findings.add(finding));
+        analysis.findings = findings.finish(&starts);
         analysis.node_failure = survival::outcome(&model, &Loss::OneNode).ok();
         let has_login =
             |part: &Part| part.container.as_ref().is_none_or(|own| own.asks_for_login) || found.can_ask_for_login(part);
@@ -137,25 +129,4 @@ impl Analysis {
         let index = *self.membership.get(&pod_key(workload, pod))?;
         Some((index, self.groups.get(index)?))
     }
-}
-
-/// `starts` holds the position of each object in its file.
-fn findings(diagnostics: &Diagnostics, starts: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
-    let mut objects = BTreeMap::new();
-    objects.extend(starts.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
-    let mut seen = BTreeSet::new();
-    let relevant = diagnostics.iter().filter(|finding| finding.severity > diagnostic::Severity::Info);
-    let findings = relevant.filter_map(|finding| {
-        let before = finding.location.and_then(|at| objects.range(..=(at.source, at.span.range().start)).next_back());
-        let object = before.map(|(_, index)| *index);
-        let message = finding.said.first().cloned().unwrap_or_else(|| finding.message.as_str().into());
-        let is_error = finding.severity == diagnostic::Severity::Error;
-        seen.insert(format!("{} {object:?} {message}", finding.code)).then_some(Finding {
-            code: finding.code,
-            is_error,
-            message,
-            object,
-        })
-    });
-    findings.collect()
 }

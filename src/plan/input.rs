@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::diagnostic::Diagnostics;
-use crate::documents::{self, Document};
+use crate::documents::{self, Document, Identity};
 use crate::source::{SourceId, Sources};
 use crate::yaml::{self, Node};
 
@@ -41,8 +41,17 @@ fn flatten(document: Node) -> Vec<Node> {
     objects
 }
 
+/// Returns an object as compact JSON, without its status.
+pub(super) fn comparable_json(identity: &Identity, mut object: Value) -> Box<str> {
+    object.as_object_mut().and_then(|fields| fields.remove("status"));
+    if identity.is_kind("", "Secret") {
+        decode_secret(&mut object);
+    }
+    object.to_string().as_str().into()
+}
+
 /// Moves `data` to `stringData`, so that both spellings of a Secret compare equal.
-pub(super) fn decode_secret(secret: &mut Value) {
+fn decode_secret(secret: &mut Value) {
     let Some(fields) = secret.as_object_mut() else { return };
     let mut take =
         |key: &str| if let Some(Value::Object(map)) = fields.remove(key) { map } else { serde_json::Map::new() };

@@ -12,6 +12,7 @@ mod comparison;
 mod config;
 mod defaults;
 mod diff;
+mod findings;
 mod input;
 mod json;
 mod ledger;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::analysis::Finding;
 use super::comparison::{Comparison, View};
+use super::findings::Finding;
 use super::ledger::{Ledger, Rank};
 use super::side::{Object, Side, label};
 use super::transition::Transition;
@@ -61,22 +61,24 @@ fn authentication(sides: &Comparison<'_>, ledger: &mut Ledger) {
     }
 }
 
+/// What makes two findings the same: the rule, the kind and name of the object, and the template of an error's message.
+type FindingKey<'a> = (u16, Option<[&'a str; 2]>, Option<&'a str>);
+
+fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
+    let identity = finding.object.and_then(|index| side.objects.get(index)).map(|object| &object.identity);
+    // Two errors with one code in one object can have different causes.
+    let cause = finding.is_error.then(|| finding.message.template());
+    (finding.code.number, identity.map(|identity| [identity.kind.as_str(), identity.name.as_str()]), cause)
+}
+
 fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
-    let object = |side: &Side<'_>, finding: &Finding| side.objects.get(finding.object?).map(Object::label);
-    let key = |side, finding: &Finding| format!("{} {} {:?}", finding.code, finding.is_error, object(side, finding));
     let (mut known, mut codes) = (BTreeSet::new(), BTreeSet::new());
     for finding in &sides.old.analysis.findings {
-        // Two errors with one code in one object can have different causes, so errors are also told apart by their message.
-        known.extend([key(sides.old, finding), format!("{} {}", key(sides.old, finding), finding.message.template())]);
+        known.insert(finding_key(sides.old, finding));
         codes.insert(finding.code.number);
     }
     for finding in &sides.new.analysis.findings {
         let holder = finding.object.and_then(|index| sides.new.objects.get(index));
-        let own = if finding.is_error {
-            format!("{} {}", key(sides.new, finding), finding.message.template())
-        } else {
-            key(sides.new, finding)
-        };
         // A new object that repeats a finding of the existing ones is no regression.
         let is_repeated = codes.contains(&finding.code.number)
             && holder.is_none_or(|holder| sides.old.counterpart(&holder.identity).is_none());
@@ -84,7 +86,7 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
         let is_scaled_to_zero =
             holder.and_then(|holder| sides.new.workload(holder)).is_some_and(|workload| workload.count() == 0);
         if is_scaled_to_zero
-            || known.contains(&own)
+            || known.contains(&finding_key(sides.new, finding))
             || is_repeated
             || finding.object.is_some_and(|index| transition.rejected.contains(&index))
         {
@@ -92,43 +94,13 @@ fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger
         }
         let is_auxiliary = holder.is_some_and(|holder| View::new(sides.new, holder).is_auxiliary());
         let message = if finding.is_error {
-            say!("New lint error {}: {}", finding.code, finding.message)
+            say!("New lint error {}: {}", finding.code, *finding.message)
         } else {
-            say!("New lint warning {}: {}", finding.code, finding.message)
+            say!("New lint warning {}: {}", finding.code, *finding.message)
         };
-        let effect = Effect::new(severity(finding, is_auxiliary), message)
+        let effect = Effect::new(finding.severity(is_auxiliary), message)
             .help(say!("`rmq explain {}` describes the fix", finding.code));
-        ledger.add(Rank::Regression, &object(sides.new, finding).unwrap_or_default(), effect);
-    }
-}
-
-/// A warning is a risk for later. An error stops the cluster from working, unless its rule is known to mean something else.
-fn severity(finding: &Finding, is_auxiliary: bool) -> Severity {
-    match finding.code.name {
-        _ if !finding.is_error => Severity::Behind,
-        "removed-api" | "selector-mismatch" | "object-refused" | "request-above-limit" => Severity::Refused,
-        "console-without-login" | "default-login" => Severity::Stop,
-        _ if is_auxiliary => Severity::Behind,
-        "dledger-message-loss" | "storage-ephemeral" | "store-shared" | "unclean-master" | "unproven-broker-key" => {
-            Severity::Loss
-        }
-        "raft-group-size"
-        | "copies-missing"
-        | "version-unfit"
-        | "sync-waits-for-nobody"
-        | "shell-in-front"
-        | "time-to-stop" => Severity::Restart,
-        "unknown-broker-key"
-        | "broker-value-type"
-        | "ineffective-broker-key"
-        | "ignored-word"
-        | "ignored-variable"
-        | "overridden-option"
-        | "hook-fails"
-        | "metrics-address"
-        | "acl-without-effect"
-        | "object-twice" => Severity::Behind,
-        _ => Severity::Stop,
+        ledger.add(Rank::Regression, &holder.map(Object::label).unwrap_or_default(), effect);
     }
 }
 

@@ -7,14 +7,14 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::analysis::Analysis;
-use super::input::{decode_secret, for_each_object, remove_status};
+use super::input::{comparable_json, for_each_object, remove_status};
 use super::json::Lookup;
 use super::live::{self, Status};
 use super::related::References;
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostics, Sentence};
 use crate::documents::Identity;
-use crate::foreign::{Finder, Found, Part, Place, Workload};
+use crate::foreign::{Detail, Finder, Found, Part, Place, Workload};
 use crate::source::{SourceId, Sources};
 use crate::typed;
 use crate::yaml::{FieldPath, Node};
@@ -80,11 +80,13 @@ impl<'a> Side<'a> {
     /// # Errors
     /// What of it cannot be read.
     pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
-        Self::read_within(sources, files, None)
+        Self::analyse(sources, files, None)?.complete()
     }
 
-    /// Reads manifests, leaving out the live objects that applying `desired` would not touch.
-    fn read_within(sources: &'a Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Self, Diagnostics> {
+    /// Makes the first of two passes over the files, leaving out the live objects that applying `desired` would not touch.
+    ///
+    /// Memory peaks here, so this pass keeps neither `found` nor the JSON of the objects.
+    fn analyse(sources: &'a Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Self, Diagnostics> {
         let mut side = Self {
             found: Found::default(),
             sources,
@@ -102,7 +104,7 @@ impl<'a> Side<'a> {
             has_rendered: false,
             references: OnceCell::new(),
         };
-        let (mut finder, mut trees) = (Finder::default(), Vec::new());
+        let (mut finder, mut trees) = (Finder::with(Detail::Analysis), Vec::new());
         for_each_object(sources, files, &mut |document, mut tree| {
             let is_compared = side.add(&mut tree, desired);
             side.is_compared.push(is_compared);
@@ -112,10 +114,12 @@ impl<'a> Side<'a> {
                 trees.push(tree.clone());
             }
         })?;
+        side.objects.shrink_to_fit();
+        trees.shrink_to_fit();
         side.index = (0..side.objects.len()).collect();
         side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
-        side.found = finder.finish(&mut |number| trees.get(number).cloned()).compacted();
-        side.analysis = Analysis::new(&side.found, sources, trees);
+        let found = finder.finish(&mut |number| trees.get(number).cloned());
+        side.analysis = Analysis::new(&found, sources, trees);
         Ok(side)
     }
 
@@ -124,44 +128,39 @@ impl<'a> Side<'a> {
         old: (&'a Sources, SourceId),
         new: (&'a Sources, SourceId),
     ) -> Result<[Self; 2], Diagnostics> {
-        /// From so many objects on, reading the new side twice is worth the memory that it saves.
-        const MANY_OBJECTS: usize = 2000;
-        let mut new = Self::read(new.0, &[new.1])?;
-        let is_large = new.objects.len() >= MANY_OBJECTS;
-        // Memory peaks while a side is analysed, and the old side needs only the new side's objects for that.
-        if is_large {
-            new.found = Found::default();
-        }
-        let old = Self::read_within(old.0, &[old.1], Some(&new))?;
-        if is_large {
-            new.found = new.find_again()?;
-        }
-        Ok([old, new])
+        let new = Self::analyse(new.0, &[new.1], None)?;
+        let old = Self::analyse(old.0, &[old.1], Some(&new))?;
+        Ok([old.complete()?, new.complete()?])
     }
 
-    /// Recognises the servers again, keeping only the trees of ConfigMaps.
-    fn find_again(&self) -> Result<Found, Diagnostics> {
-        let (mut finder, mut maps, mut is_compared) = (Finder::default(), Vec::new(), self.is_compared.iter());
+    /// Makes the second pass, which adds what [`Self::analyse`] has left out.
+    fn complete(mut self) -> Result<Self, Diagnostics> {
+        let (mut finder, mut maps) = (Finder::with(Detail::Comparison), Vec::new());
+        let (mut is_compared, mut objects) = (self.is_compared.iter(), self.objects.iter_mut());
         for_each_object(self.sources, &self.files, &mut |document, mut tree| {
-            if is_compared.next() == Some(&true) {
+            if is_compared.next() == Some(&true)
+                && let Some(object) = objects.next()
+            {
                 remove_status(&mut tree);
+                object.json = comparable_json(&object.identity, serde_json::to_value(&tree).unwrap_or(Value::Null));
                 finder.look(maps.len(), document, &tree);
-                maps.push(Identity::of(&tree).is_kind("", "ConfigMap").then(|| tree.clone()));
+                maps.push(object.identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
             }
         })?;
-        Ok(finder.finish(&mut |number| maps.get_mut(number)?.take()).compacted())
+        self.found = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
+        Ok(self)
     }
 
     /// Returns a live side without the objects of other applications; `None` if they are left out already.
     pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
         (self.is_live && !self.is_restricted)
-            .then(|| Self::read_within(self.sources, &self.files, Some(desired)).ok())?
+            .then(|| Self::analyse(self.sources, &self.files, Some(desired)).and_then(Self::complete).ok())?
     }
 
     /// Adds an object and removes its status. Returns false for an object that is not compared.
     fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> bool {
         let identity = Identity::of(tree);
-        let mut value = serde_json::to_value(&*tree).unwrap_or(Value::Null);
+        let value = serde_json::to_value(&*tree).unwrap_or(Value::Null);
         let is_live = ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !value.at(field).is_null());
         self.is_live |= is_live;
         self.kinds.insert(identity.kind.clone());
@@ -172,10 +171,6 @@ impl<'a> Side<'a> {
             return false;
         }
         remove_status(tree);
-        value.as_object_mut().and_then(|fields| fields.remove("status"));
-        if identity.is_kind("", "Secret") {
-            decode_secret(&mut value);
-        }
         self.instances.extend(instance(&value).map(str::to_owned));
         self.namespaces.extend(identity.namespace.clone());
         self.has_rendered |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
@@ -185,7 +180,7 @@ impl<'a> Side<'a> {
             typed::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
         };
         let place = Place { document: self.objects.len(), path: FieldPath::root() };
-        self.objects.push(Object { identity, place, json: value.to_string().into(), schema_error });
+        self.objects.push(Object { identity, place, json: Box::default(), schema_error });
         true
     }
 

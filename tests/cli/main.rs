@@ -30,6 +30,7 @@ mod post_render;
 mod render;
 mod resource_list;
 mod secret;
+mod several_clusters;
 mod survives;
 mod survives_live;
 mod unread;

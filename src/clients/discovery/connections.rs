@@ -89,6 +89,18 @@ pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<Block
     blocked
 }
 
+/// Returns the pairs of workloads that belong to one cluster, because a server of the first connects to the second.
+pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
+    let (directory, mut pairs) = (Directory::new(topology), Vec::new());
+    // One dashboard or exporter can serve several clusters.
+    for from in topology.servers.iter().filter(|server| !matches!(server.role(), Role::Console | Role::Exporter)) {
+        let links = directory.links(topology, from);
+        let targets = links.iter().filter_map(|link| topology.servers.get(link.to));
+        pairs.extend(targets.map(|to| [from.part.workload, to.part.workload]));
+    }
+    pairs
+}
+
 /// Returns the workloads with the role `from` that are denied every server with the role `to`, each with a policy.
 ///
 /// The key is [`Identity::key`].

@@ -5,6 +5,7 @@
 //! **Invariant:** a verdict is certain only if every hop was checked. Anything that the input does not show makes it unsure.
 
 mod access;
+mod clusters;
 mod components;
 mod connections;
 mod endpoints;
@@ -21,6 +22,7 @@ mod values;
 pub(crate) use connections::BlockedConnection;
 
 use super::connectivity::{Assumptions, Connectivity, Effect, Obstacle, Obstacles, POSITIONS};
+use crate::cluster::Role;
 use crate::cluster::reach::{Access, Reach};
 use crate::foreign::Found;
 use crate::yaml::Node;
@@ -37,6 +39,14 @@ pub(crate) fn connectivity(found: &Found, trees: &[Node], namespace: Option<&str
     let policies = Policies::new(trees, topology.servers.len());
     let checks = Checks::new(&topology, &policies, &connections::blocked(&topology, &policies));
     Some(Connectivity { access, obstacles: POSITIONS.map(|position| checks.at(position)), assumptions })
+}
+
+/// Returns the workload indexes of each independent cluster; nothing unless there are several clusters.
+pub(crate) fn clusters(found: &Found, trees: &[Node]) -> Vec<Vec<usize>> {
+    if found.parts.iter().filter(|part| part.role == Role::NameServer).count() < 2 {
+        return Vec::new();
+    }
+    clusters::split(&Topology::new(found, trees))
 }
 
 /// Returns the addresses alone, without checking the routes to them.

@@ -86,6 +86,15 @@ pub(crate) const DLEDGER_MESSAGE_LOSS: Code = dledger_message_loss::CHECK.code;
 /// The code of a version whose replication is defective.
 pub(crate) const VERSION_UNFIT: Code = version_unfit::CHECK.code;
 
+/// The code of a resource request that exceeds its limit.
+pub(crate) const REQUEST_ABOVE_LIMIT: Code = request_above_limit::CHECK.code;
+
+/// The code of a broker group with too few replicas.
+pub(crate) const COPIES_MISSING: Code = copies_missing::CHECK.code;
+
+/// The code of a config value of the wrong type.
+pub(crate) const BROKER_VALUE_TYPE: Code = broker_value_type::CHECK.code;
+
 /// The code of a config key that weakens replication.
 pub(crate) const UNPROVEN_KEY: Code = unproven_broker_key::CHECK.code;
 

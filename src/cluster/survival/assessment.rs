@@ -96,6 +96,8 @@ pub(crate) enum Premise {
     LintErrors,
     /// These values were not evaluated.
     UnreadValues,
+    /// The input has several clusters, and the one with this broker workload is affected most.
+    WorstCluster,
     /// Pods run on the nodes that the input reports.
     LivePlacement,
     /// These Pods are not ready.

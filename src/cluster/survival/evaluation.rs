@@ -69,13 +69,18 @@ fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     sets
 }
 
+impl Outcome {
+    /// Returns a key that orders outcomes from mild to severe.
+    pub(super) fn weight(&self) -> impl Ord + use<> {
+        (self.messages, self.sending, self.cut_off.len(), self.pause, !self.spares_brokers())
+    }
+}
+
 impl Evaluation {
     /// Returns the worse of two. One node can be the worst for producers and another for messages, so both count.
     fn or_worse(self, other: Self) -> Self {
-        let weight = |Self { outcome, .. }: &Self| {
-            (outcome.messages, outcome.sending, outcome.cut_off.len(), outcome.pause, !outcome.spares_brokers())
-        };
-        let (mut worse, milder) = if weight(&other) > weight(&self) { (other, self) } else { (self, other) };
+        let (mut worse, milder) =
+            if other.outcome.weight() > self.outcome.weight() { (other, self) } else { (self, other) };
         let (outcome, milder) = (&mut worse.outcome, milder.outcome);
         outcome.sending = outcome.sending.max(milder.sending);
         outcome.pause = if outcome.sending == Sending::Stops { 0 } else { outcome.pause.max(milder.pause) };

@@ -11,16 +11,15 @@ pub(super) const OF_NODE: u32 = 20;
 /// The longest measured pause after a process crashed or was stopped, rounded up.
 pub(super) const OF_POD: u32 = 15;
 
-/// What makes a failover short; the times are milliseconds.
+/// The broker settings that shorten a failover, in milliseconds.
 ///
-/// A replica counts as complete at its next report, and learns of a new master at the latest when it registers again: of
-/// both RocketMQ's defaults (5 s and 30 s) are felt as time in which nobody can send. The others count when a node vanishes
-/// without a word. They say how soon a replica is given up, on which every message waits, how soon the next controller is
-/// found, and how long a broker waits for a name server that is gone, with its role undecided. A replica that vanished counts
-/// as complete until its connection is given up: a master with nothing to send takes it for one that has everything.
+/// A replica joins the `SyncStateSet` at its next heartbeat, and learns of a new master at its next metadata sync or
+/// registration. RocketMQ's defaults for these (5 s and 30 s) add to the pause. The other timers matter when a node fails
+/// silently: they limit how long sends wait for a lost replica, and how long a broker waits for a lost name server or
+/// controller. An idle master counts a lost replica as in sync until housekeeping closes the connection.
 ///
-/// A silent master is given up after 10 s, as RocketMQ has it, and no sooner: if it lives, it goes on for a while beside the
-/// one that is elected, and what it takes then is lost.
+/// The master's heartbeat timeout keeps RocketMQ's default of 10 s. With a shorter one, a master that is only slow
+/// would run beside its successor, and the messages that it accepts meanwhile would be lost.
 pub(crate) const FAILOVER_TIMERS: [(&str, &str); 7] = [
     ("checkSyncStateSetPeriod", "1000"),
     ("haHousekeepingInterval", "5000"),

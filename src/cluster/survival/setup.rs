@@ -15,6 +15,8 @@ use crate::values::{Mode, ServiceType};
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub(crate) model: Model,
+    /// The independent clusters in `model`, each with the name of a broker workload; empty unless there are several.
+    pub(crate) clusters: Vec<(String, Model)>,
     pub(crate) status: Status,
     /// True when every broker Pod runs the coordinator with all its features.
     pub(crate) has_coordinator: bool,
@@ -30,7 +32,14 @@ impl From<Model> for Setup {
         for code in model.brokers.iter().flat_map(durability::defects).filter_map(super::Cause::code) {
             add(&mut risks, code);
         }
-        Self { model, status: Status::default(), has_coordinator: false, risks, assumptions: Vec::new() }
+        Self {
+            model,
+            clusters: Vec::new(),
+            status: Status::default(),
+            has_coordinator: false,
+            risks,
+            assumptions: Vec::new(),
+        }
     }
 }
 
@@ -147,17 +156,42 @@ impl Setup {
         self.status.nodes.iter().filter(move |node| node.domains.iter().any(|domain| domain == zone))
     }
 
-    /// Returns the outcome of a loss, and the assumptions behind it.
+    /// Returns the outcome of a loss, and the assumptions behind it. Of several clusters, the worst affected one counts.
     ///
     /// # Errors
     ///
     /// Why the outcome cannot be determined, as a clause.
     pub fn assess(&self, loss: &Loss) -> Known<Assessment> {
-        let (loss, mut assumptions) = self.resolve(loss);
-        let evaluation = worst(&self.model, &self.status, &loss, None)?;
+        let (loss, assumptions) = self.resolve(loss);
+        if self.clusters.is_empty() {
+            return self.evaluate(&loss, assumptions);
+        }
+        let mut single = Self { clusters: Vec::new(), ..self.clone() };
+        let mut all = Vec::new();
+        for (name, model) in &self.clusters {
+            single.model.clone_from(model);
+            // A Pod of another cluster must not be counted as an unknown node.
+            let is_relevant =
+                |name: &&String| single.meaning(name) == Premise::Pod || self.meaning(name) != Premise::Pod;
+            let own = match &loss {
+                Loss::Named(names) => Loss::Named(names.iter().filter(is_relevant).cloned().collect()),
+                other => other.clone(),
+            };
+            let mut assessment = single.evaluate(&own, assumptions.clone())?;
+            assessment.assumptions.extend(Assumption::about(Premise::WorstCluster, [name]));
+            all.push(assessment);
+        }
+        // Among equally bad ones, the first is reported.
+        let weight = |one: &Assessment| (!one.outcome.is_survived(), one.outcome.weight(), one.assumptions.len());
+        all.into_iter().rev().max_by_key(weight).ok_or_else(|| "no brokers are described".into())
+    }
+
+    /// Assesses a loss whose names are resolved.
+    fn evaluate(&self, loss: &Loss, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
+        let evaluation = worst(&self.model, &self.status, loss, None)?;
         let outcome = evaluation.outcome;
         let are_only_pods = !assumptions.is_empty() && assumptions.iter().all(|one| one.premise == Premise::Pod);
-        assumptions.extend(self.preferences(&loss, &outcome)?);
+        assumptions.extend(self.preferences(loss, &outcome)?);
         assumptions.extend(self.unknowns(&outcome));
         let applies = |one: &&Assumption| !(are_only_pods && one.premise == Premise::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
@@ -169,7 +203,7 @@ impl Setup {
             is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
             causes: evaluation.causes,
             risks: self.risks.clone(),
-            pending: self.pending(if let Loss::Named(names) = &loss { names } else { &evaluation.nodes }),
+            pending: self.pending(if let Loss::Named(names) = loss { names } else { &evaluation.nodes }),
             worst_nodes: if outcome.is_survived() { Vec::new() } else { evaluation.nodes },
             assumptions,
             outcome,

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::by_namespace::ByNamespace;
 use super::config::{Config, ConfigMap, FileId};
-use super::container::{Around, Container, ToldConfig, fact};
-use super::evidence::{Evidence, Sign, Verdict, Weight, weigh};
-use super::files::{Files, TellingFile};
+use super::container::{Around, Container, fact};
+use super::evidence::{Evidence, Sign, Weight};
+use super::files::Files;
 use super::live::{self, Live};
 use super::network::{Budget, Ingress, Service};
 use super::operated::{OPERATOR, Operated};
@@ -15,12 +15,17 @@ use super::pinned::NodeVolumes;
 use super::scaler::Scaler;
 use super::traits::Traits;
 use super::volume::{self, Volume, VolumeSource};
-use super::{Environment, Found, Part, Place, Unsure, Workload, scaler, store};
+use super::{Environment, Found, Place, Workload, scaler, store};
 use crate::cluster::{Fact, Role};
 use crate::documents::{self, Document, Identity, Object, Origin};
+use crate::early_return::only_if;
 use crate::yaml::{FieldPath, Node};
 
+mod detail;
 mod missing;
+mod parts;
+
+pub(crate) use detail::Detail;
 
 /// Looks at the objects of a stream, one after another.
 #[derive(Debug, Default)]
@@ -39,13 +44,14 @@ pub struct Finder {
     node_ports: BTreeMap<u16, Identity>,
     traits: BTreeMap<Place, Traits>,
     live: Live,
+    detail: Detail,
 }
 
 /// By namespace and name.
 type Claims = BTreeMap<(Option<String>, String), Fact<u64>>;
 
 /// A workload that can be of RocketMQ.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Candidate {
     workload: Workload,
     containers: Vec<Container>,
@@ -53,6 +59,11 @@ struct Candidate {
 }
 
 impl Finder {
+    /// Returns a finder that keeps only so much detail.
+    pub(crate) fn with(detail: Detail) -> Self {
+        Self { detail, ..Self::default() }
+    }
+
     /// Looks at the objects of a document; `number` is that by which it is asked for again.
     pub fn look(&mut self, number: usize, document: &Document<'_>, node: &Node) {
         let origin = Origin::of(document, node);
@@ -98,7 +109,7 @@ impl Finder {
         for port in service.ports.iter().filter_map(|port| port.node_port.as_ref()) {
             self.node_ports.entry(port.value).or_insert_with(|| service.identity.clone());
         }
-        self.services.push(service);
+        self.services.push(self.detail.trim(service));
     }
 
     fn workload(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
@@ -143,9 +154,10 @@ impl Finder {
         self.traits.insert(place.clone(), Traits::new(object.node, spec));
         let mut workload = Workload { variables, ..Workload::of(object, place, pod, volumes, operated) };
         workload.template = origin.template().map(str::to_owned);
+        self.detail.reduce(&mut workload, &mut containers);
         containers.shrink_to_fit();
         workload.volumes.shrink_to_fit();
-        self.candidates.push(Candidate { workload, containers, resource });
+        self.candidates.push(self.detail.trim(Candidate { workload, containers, resource }));
     }
 
     /// Leaves out what other workloads of the stream have made: `kubectl get all` prints these too.
@@ -163,7 +175,8 @@ impl Finder {
         self.leave_owned();
         scaler::scale(&self.scalers, self.candidates.iter_mut().map(|candidate| &mut candidate.workload));
         let workloads = self.candidates.iter().map(|candidate| &candidate.workload);
-        let config_maps = config_maps(&self::used(workloads), &self.maps, read);
+        let config_maps = config_maps(&self::used(workloads), &self.maps, self.detail, read);
+        self.services.shrink_to_fit();
         let mut found = Found {
             services: self.services,
             ingresses: self.ingresses,
@@ -177,9 +190,24 @@ impl Finder {
             ..Found::default()
         };
         let files = Files::of(&config_maps);
-        for candidate in self.candidates {
-            add(&mut found, candidate, &files);
-        }
+        found.parts.reserve_exact(self.candidates.len());
+        let mut count = 0;
+        // Collecting reuses the allocation of the candidates.
+        let workloads = self.candidates.into_iter().filter_map(|candidate| {
+            let (workload, mut parts) = parts::recognise(candidate, count, &files, &mut found.unsure);
+            only_if(!parts.is_empty())?;
+            if self.detail != Detail::Full {
+                for part in &mut parts {
+                    part.evidence = Vec::new();
+                }
+            }
+            found.parts.extend(parts);
+            count += 1;
+            Some(workload)
+        });
+        found.workloads = workloads.collect();
+        found.workloads.shrink_to_fit();
+        drop(files);
         for workload in &mut found.workloads {
             measure(workload, &self.claims);
         }
@@ -235,100 +263,19 @@ fn is_mounted(mounting: &ByNamespace, map: &Identity) -> bool {
 fn config_maps(
     mounting: &ByNamespace,
     maps: &[(Place, Identity)],
+    detail: Detail,
     read: &mut dyn FnMut(usize) -> Option<Node>,
 ) -> Vec<ConfigMap> {
     let wanted: Vec<&(Place, Identity)> = maps.iter().filter(|(_, identity)| is_mounted(mounting, identity)).collect();
-    let mut found = Vec::new();
+    let mut found = Vec::with_capacity(wanted.len());
     for of_document in wanted.chunk_by(|(one, _), (other, _)| one.document == other.document) {
         let Some(document) = of_document.first().and_then(|(place, _)| read(place.document)) else { continue };
         for (place, identity) in of_document {
             let Some(node) = document.at(&place.path) else { continue };
-            found.push(ConfigMap::of(place.clone(), identity.clone(), node));
+            found.push(detail.trim(ConfigMap::of(place.clone(), identity.clone(), node)));
         }
     }
     found
-}
-
-/// Adds the parts of a workload to what was found.
-fn add(found: &mut Found, candidate: Candidate, files: &Files<'_>) {
-    let Candidate { mut workload, containers, resource } = candidate;
-    if let Some(mut operated) = workload.operated.take() {
-        operated.environment.complete(&workload, files);
-        operated.memory.take_heap(operated.environment.heap_options(operated.role, operated.image.as_deref()));
-        workload.operated = Some(operated);
-    }
-    let index = found.workloads.len();
-    let mut parts = Vec::new();
-    if containers.is_empty()
-        && let Some(evidence) = resource
-    {
-        let config = Config::Unknown("the operator writes it".into());
-        let role = evidence.role.unwrap_or(Role::Broker);
-        let (evidence, mounted, can_read_mounted) = (vec![evidence], Vec::new(), false);
-        parts.push(Part {
-            role,
-            workload: index,
-            container: None,
-            evidence,
-            config,
-            mounted,
-            can_read_mounted,
-            program: None,
-        });
-    }
-    let started: Vec<Role> =
-        containers.iter().flat_map(|one| &one.start.programs).map(|program| program.role).collect();
-    for mut container in containers {
-        // A script beside a server often has its image and its files.
-        let stands_beside = container.start.has_command && container.start.programs.is_empty();
-        let mut evidence = std::mem::take(&mut container.evidence);
-        let mounted = files.mounted(&container, &workload);
-        evidence.extend(config_signs(&mounted, files.maps));
-        match weigh(&evidence) {
-            Verdict::Stranger => {}
-            Verdict::Unsure if container.start.is_idle => {}
-            Verdict::Roles(roles) if stands_beside && roles.iter().all(|role| started.contains(role)) => {}
-            Verdict::Unsure => found.unsure.push(Unsure {
-                identity: workload.identity.clone(),
-                template: workload.template.clone(),
-                container: container.name,
-                evidence,
-            }),
-            Verdict::Roles(roles) => {
-                container.complete(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
-                let part = |role| part(role, index, &container, &evidence, &workload, files);
-                let own = |role| mounted.iter().filter(move |(own, ..)| *own == role).map(|(_, file, _)| *file);
-                parts.extend(roles.into_iter().map(|role| Part { mounted: own(role).collect(), ..part(role) }));
-            }
-        }
-    }
-    if !parts.is_empty() {
-        found.parts.extend(parts);
-        found.workloads.push(workload);
-    }
-}
-
-fn part(
-    role: Role,
-    workload: usize,
-    container: &Container,
-    evidence: &[Evidence],
-    owner: &Workload,
-    files: &Files<'_>,
-) -> Part {
-    let program = container.start.programs.iter().position(|program| program.role == role);
-    let target = container.targets.get(program.unwrap_or_default());
-    let signs = evidence.iter().filter(|sign| sign.role.is_none_or(|own| own == role));
-    Part {
-        role,
-        workload,
-        container: Some(container.clone()),
-        evidence: signs.cloned().collect(),
-        config: target.map_or(Config::None, |target| files.read(target, owner)),
-        mounted: Vec::new(),
-        can_read_mounted: matches!(target, Some(ToldConfig::Unknown(_) | ToldConfig::Keys(_))),
-        program,
-    }
 }
 
 /// Gives each volume the size of the claim that it names.
@@ -337,30 +284,6 @@ fn measure(workload: &mut Workload, claims: &Claims) {
         if let VolumeSource::Claim(Some(name)) = &volume.source {
             volume.claim_size = claims.get(&(workload.identity.namespace.clone(), name.clone())).cloned();
         }
-    }
-}
-
-/// Returns a sign for the first file of each part.
-fn config_signs(mounted: &[&TellingFile], maps: &[ConfigMap]) -> Vec<Evidence> {
-    let mut roles = BTreeSet::new();
-    let first = mounted.iter().filter(|(role, ..)| roles.insert(*role));
-    first
-        .filter_map(|(role, file, keys)| {
-            let map = maps.get(file.map)?;
-            let entry = map.entries.get(file.entry)?;
-            let text = say!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, listed(keys));
-            let location = entry.text.location;
-            Some(Evidence { sign: Sign::Config, weight: Weight::Middling, role: Some(*role), text, location })
-        })
-        .collect()
-}
-
-/// Returns the first two of several keys.
-fn listed(keys: &[String]) -> Sentence {
-    match keys {
-        [one, two, rest @ ..] if !rest.is_empty() => say!("`{}`, `{}` and {} more", one, two, rest.len()),
-        [one, two] => say!("`{}` and `{}`", one, two),
-        _ => keys.join(", ").into(),
     }
 }
 

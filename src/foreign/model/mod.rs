@@ -25,29 +25,18 @@ use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType};
 impl Model {
     /// Takes the model from manifests; `sources` hold their texts.
     pub fn of_manifests(found: &Found, sources: &Sources) -> Self {
+        let parts: Vec<usize> = (0..found.parts.len()).collect();
+        Manifests { found, sources, lineup: Lineup::of(found) }.model(&parts)
+    }
+
+    /// Returns one model for each sorted list of workload indexes.
+    fn of_clusters(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Self> {
         let manifests = Manifests { found, sources, lineup: Lineup::of(found) };
-        let parts = |role: Role| found.parts.iter().filter(move |part| part.role == role);
-        let apart = |role| parts(role).filter_map(|part| Some(scattered(found, found.workload(part)?)));
-        Self {
-            road: Road::Manifests,
-            accepts_data_loss: false,
-            name_servers: manifests.name_servers(),
-            registries: apart(Role::NameServer).collect(),
-            controllers: found.parts.iter().filter_map(|part| manifests.controllers(part)).collect(),
-            brokers: found
-                .parts
-                .iter()
-                .enumerate()
-                .filter_map(|(number, part)| manifests.brokers(number, part))
-                .collect(),
-            // Who dials which node, manifests do not say.
-            proxies: apart(Role::Proxy).map(|team| Proxies { team, entrance: None }).collect(),
-            nodes: Vec::new(),
-            groups: manifests.groups(),
-            containers: found.parts.iter().filter_map(|part| manifests.container(part)).collect(),
-            consoles: parts(Role::Console).filter_map(|part| manifests.console(part)).collect(),
-            log_volumes: found.parts.iter().filter_map(|part| manifests.log_volume(part)).collect(),
-        }
+        let parts = |workload: &usize| {
+            let first = |workload: usize| found.parts.partition_point(|part| part.workload < workload);
+            first(*workload)..first(workload + 1)
+        };
+        clusters.iter().map(|cluster| manifests.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
     }
 }
 
@@ -63,10 +52,34 @@ fn fact<T>(workload: &Workload, value: T, field: &str, location: Option<Location
 }
 
 impl Manifests<'_> {
+    /// Returns the model of the parts with these indexes.
+    fn model(&self, indexes: &[usize]) -> Model {
+        let found = self.found;
+        let numbered = || indexes.iter().filter_map(|index| Some((*index, found.parts.get(*index)?)));
+        let all = || numbered().map(|(_, part)| part);
+        let parts = |role: Role| all().filter(move |part| part.role == role);
+        let apart = |role| parts(role).filter_map(|part| Some(scattered(found, found.workload(part)?)));
+        Model {
+            road: Road::Manifests,
+            accepts_data_loss: false,
+            name_servers: self.name_servers(parts(Role::NameServer)),
+            registries: apart(Role::NameServer).collect(),
+            controllers: all().filter_map(|part| self.controllers(part)).collect(),
+            brokers: numbered().filter_map(|(number, part)| self.brokers(number, part)).collect(),
+            // Manifests do not show which node clients connect to.
+            proxies: apart(Role::Proxy).map(|team| Proxies { team, entrance: None }).collect(),
+            nodes: Vec::new(),
+            groups: self.groups(parts(Role::Broker)),
+            containers: all().filter_map(|part| self.container(part)).collect(),
+            consoles: parts(Role::Console).filter_map(|part| self.console(part)).collect(),
+            log_volumes: all().filter_map(|part| self.log_volume(part)).collect(),
+        }
+    }
+
     /// Name servers of one namespace serve one cluster, even if several workloads make them.
-    fn name_servers(&self) -> Vec<Fact<u32>> {
+    fn name_servers<'p>(&self, parts: impl Iterator<Item = &'p Part>) -> Vec<Fact<u32>> {
         let mut counts: Vec<(&Option<String>, Fact<u32>)> = Vec::new();
-        for part in self.found.parts.iter().filter(|part| part.role == Role::NameServer) {
+        for part in parts {
             let Some(workload) = self.found.workload(part) else { continue };
             // Without a number an autoscaler decides, or the number of nodes.
             let count = workload.replicas.as_ref().map_or(u32::MAX, |replicas| replicas.value);
@@ -102,9 +115,9 @@ impl Manifests<'_> {
     }
 
     /// Several workloads can hold the members of one group: they list the same peers.
-    fn groups(&self) -> Vec<Group> {
+    fn groups<'p>(&self, brokers: impl Iterator<Item = &'p Part>) -> Vec<Group> {
         let (mut groups, mut numbers): (Vec<Group>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
-        for part in self.found.parts.iter().filter(|part| part.role == Role::Broker) {
+        for part in brokers {
             // Whoever reads the file of the image is told so by its own name, if at all.
             let is_own = |files: &[FileId]| !files.contains(&FileId::SHIPPED);
             let workload =

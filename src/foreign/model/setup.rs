@@ -12,7 +12,9 @@ use crate::values::ServiceType;
 
 impl Setup {
     /// Reads manifests. Unlike [`Model::of_manifests`], this also uses the status of Pods, workloads and Nodes.
-    pub(crate) fn of_manifests(found: &Found, sources: &Sources) -> Self {
+    ///
+    /// `clusters` lists the workloads of each independent cluster, if there are several.
+    pub(crate) fn of_manifests(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
         let workloads = |role| found.parts.iter().filter(move |it| it.role == role).filter_map(|it| found.workload(it));
         let mut setup = Self::from(Model::of_manifests(found, sources));
         setup.has_coordinator = workloads(Role::Broker).all(|workload| found.has_coordinator(workload));
@@ -28,6 +30,12 @@ impl Setup {
             reader.workload(workload);
         }
         rename(&mut setup.model, &reader.real_names);
+        for (workloads, mut model) in clusters.iter().zip(Model::of_clusters(found, sources, clusters)) {
+            rename(&mut model, &reader.real_names);
+            setup
+                .clusters
+                .push((found.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
+        }
         setup.status = reader.status;
         setup
     }

@@ -90,7 +90,8 @@ enum Rule {
 
 const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 
-pub(super) fn run(scene: &Scene<'_>) -> Vec<Diagnostic> {
+/// Runs every rule, and passes on the findings of each before the next one runs.
+pub(super) fn run(scene: &Scene<'_>, report: &mut dyn FnMut(Diagnostic)) {
     let mut found = Vec::new();
     let servers = |roles: &'static [Role]| scene.servers.iter().filter(|server| roles.contains(&server.role));
     let alone = || scene.unmounted.iter().flat_map(|map| &map.files).chain(&scene.loose);
@@ -134,8 +135,8 @@ pub(super) fn run(scene: &Scene<'_>) -> Vec<Diagnostic> {
             }
             Rule::Scene(rule) => rule(scene, &mut found),
         }
+        found.drain(..).for_each(&mut *report);
     }
-    found
 }
 
 /// Returns the file of each Pod, where each has its own.

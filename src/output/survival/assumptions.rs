@@ -90,6 +90,10 @@ fn wording(premise: Premise) -> Said {
             "Not assessed here: {}. Run `rmq survives`, which assesses the rendered manifests.",
             "此处未评估：{}。请运行 `rmq survives`，它会评估渲染后的清单。",
         ),
+        Premise::WorstCluster => Said(
+            "The input has several independent clusters. This is the worst result, that of the cluster with {}.",
+            "输入中有多个相互独立的集群。这里给出的是最坏的结果，来自 {} 所在的集群。",
+        ),
         Premise::LivePlacement => Said(
             "Pods run on the nodes that the input reports. Rescheduling can change the result.",
             "Pod 所在节点以输入为准。重新调度后结论可能改变。",

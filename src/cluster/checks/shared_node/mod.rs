@@ -29,7 +29,7 @@ fn run(model: &Model, diagnostics: &mut Diagnostics) {
                 })
                 .help(model.road.sentence(
                     in_values(model.nodes.len() >= **replicas as usize),
-                    "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` does it for you",
+                    "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` adds it unless the Pods are pinned to one node",
                 )),
         );
     }

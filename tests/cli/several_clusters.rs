@@ -1,0 +1,51 @@
+//! `kubectl get all -A` can hold several clusters. The servers of one must not count for another.
+
+use crate::call::rmq;
+use crate::survives::report;
+
+/// Returns a default cluster `a`, followed by a cluster `b` with other values.
+fn two(namespaces: [&str; 2], values: &str) -> String {
+    let first = rmq(["render", "-q", "a", "-n", namespaces[0]]).run().stdout;
+    let second = rmq(["render", "-q", "b", "-n", namespaces[1], "--set", values]).run().stdout;
+    format!("{first}---\n{second}")
+}
+
+#[test]
+fn survives_reports_the_worst_cluster() {
+    for namespaces in [["one", "two"], ["mq", "mq"]] {
+        for values in ["namesrv.replicas=1", "mode=standalone"] {
+            let (code, text) = report(&two(namespaces, values), "");
+            assert_eq!(code, 1, "{text}");
+            assert!(text.contains("producers cannot send until recovery"), "{text}");
+            assert!(text.contains(&format!("that of the cluster with {}/b-broker", namespaces[1])), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_failed_pod_affects_only_its_own_cluster() {
+    let input = two(["one", "two"], "namesrv.replicas=1");
+    assert_eq!(report(&input, "a-broker-0").0, 0);
+    assert_eq!(report(&input, "b-namesrv-0").0, 1);
+}
+
+#[test]
+fn clusters_that_share_their_name_servers_are_one() {
+    let joined = two(["mq", "mq"], "namesrv.replicas=1");
+    let joined = joined.replace("b-namesrv-0.b-namesrv-headless", "a-namesrv-0.a-namesrv-headless");
+    assert!(!report(&joined, "").1.contains("several independent clusters"));
+}
+
+#[test]
+fn addresses_describes_one_cluster_and_says_which() {
+    let input = two(["one", "two"], "broker.groups=2");
+    let addresses = |words: &[&str]| rmq([&["addresses", "-f", "-"], words].concat()).stdin(input.as_str()).run();
+    let first = addresses(&[]);
+    assert!(first.stdout.contains("a-namesrv-0") && !first.stdout.contains("b-namesrv-0"), "{}", first.stdout);
+    assert!(first.stderr.contains("2 independent clusters: showing the one with one/a-broker"), "{}", first.stderr);
+    for selector in [&["-n", "two"][..], &["b"], &["b-broker"]] {
+        let second = addresses(selector);
+        assert!(second.stdout.contains("b-broker-g1-0") && !second.stdout.contains("a-namesrv"), "{}", second.stdout);
+        assert!(!second.stderr.contains("independent"), "{}", second.stderr);
+    }
+}
