@@ -14,7 +14,7 @@ use crate::source::Sources;
 use crate::values::Mode;
 use crate::yaml::Node;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Analysis {
     pub(super) findings: Vec<Finding>,
     /// What the failure of any one node does; `None` if the manifests do not determine it.
@@ -32,6 +32,15 @@ pub(super) struct Analysis {
     pub(super) is_measured: bool,
     /// How many dashboards require no login.
     pub(super) open_dashboards: usize,
+    pub(super) counts: Counts,
+}
+
+/// The size of a side, for allocating its lists at once.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Counts {
+    pub(super) objects: usize,
+    pub(super) workloads: usize,
+    pub(super) services: usize,
 }
 
 #[derive(Clone, Copy)]
@@ -42,6 +51,7 @@ pub(super) struct Access {
 }
 
 /// Brokers that replicate the same messages.
+#[derive(Clone)]
 pub(super) struct Group {
     pub(super) namespace: Option<String>,
     /// The names of the Pods. Without elections, the first is the master.
@@ -81,6 +91,7 @@ impl Analysis {
                 .map(|reach| Access { position: reach.position, verdict: reach.verdict, is_unsure: reach.is_unsure })
                 .collect(),
             blocked: discovery::blocked_connections(found, &trees),
+            counts: Counts { objects: trees.len(), workloads: found.workloads.len(), services: found.services.len() },
             ..Self::default()
         };
         // The trees are the largest allocation, so they are freed before the model is built.

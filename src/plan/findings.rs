@@ -10,6 +10,7 @@ use crate::lint::{self, code};
 use crate::source::{Location, SourceId};
 
 /// A warning or error of lint.
+#[derive(Clone)]
 pub(super) struct Finding {
     pub(super) code: Code,
     pub(super) is_error: bool,

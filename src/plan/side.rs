@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::analysis::Analysis;
+use super::analysis::{Analysis, Counts};
 use super::input::{comparable_json, for_each_object, remove_status};
 use super::json::Lookup;
 use super::live::{self, Status};
@@ -14,6 +14,7 @@ use super::related::References;
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostics, Sentence};
 use crate::documents::Identity;
+use crate::early_return::only_if;
 use crate::foreign::{Detail, Finder, Found, Part, Place, Workload};
 use crate::source::{SourceId, Sources};
 use crate::typed;
@@ -32,10 +33,6 @@ pub struct Side<'a> {
     pub(super) kinds: BTreeSet<String>,
     pub(super) analysis: Analysis,
     files: Vec<SourceId>,
-    /// For each object in the files, whether it is in `objects`.
-    is_compared: Vec<bool>,
-    /// True if the live objects of other applications are left out.
-    is_restricted: bool,
     /// The indexes of the objects, sorted by [`sort_key`].
     index: Vec<usize>,
     instances: BTreeSet<String>,
@@ -80,47 +77,7 @@ impl<'a> Side<'a> {
     /// # Errors
     /// What of it cannot be read.
     pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
-        Self::analyse(sources, files, None)?.complete()
-    }
-
-    /// Makes the first of two passes over the files, leaving out the live objects that applying `desired` would not touch.
-    ///
-    /// Memory peaks here, so this pass keeps neither `found` nor the JSON of the objects.
-    fn analyse(sources: &'a Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Self, Diagnostics> {
-        let mut side = Self {
-            found: Found::default(),
-            sources,
-            objects: Vec::new(),
-            is_live: false,
-            status: Status::default(),
-            kinds: BTreeSet::new(),
-            analysis: Analysis::default(),
-            files: files.to_vec(),
-            is_compared: Vec::new(),
-            is_restricted: desired.is_some(),
-            index: Vec::new(),
-            instances: BTreeSet::new(),
-            namespaces: BTreeSet::new(),
-            has_rendered: false,
-            references: OnceCell::new(),
-        };
-        let (mut finder, mut trees) = (Finder::with(Detail::Analysis), Vec::new());
-        for_each_object(sources, files, &mut |document, mut tree| {
-            let is_compared = side.add(&mut tree, desired);
-            side.is_compared.push(is_compared);
-            if is_compared {
-                finder.look(trees.len(), document, &tree);
-                // A clone has no spare capacity.
-                trees.push(tree.clone());
-            }
-        })?;
-        side.objects.shrink_to_fit();
-        trees.shrink_to_fit();
-        side.index = (0..side.objects.len()).collect();
-        side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
-        let found = finder.finish(&mut |number| trees.get(number).cloned());
-        side.analysis = Analysis::new(&found, sources, trees);
-        Ok(side)
+        Self::read_within(sources, files, None, analyse(sources, files, None)?)
     }
 
     /// Reads the old and the new side of a change, each from its own sources.
@@ -128,48 +85,63 @@ impl<'a> Side<'a> {
         old: (&'a Sources, SourceId),
         new: (&'a Sources, SourceId),
     ) -> Result<[Self; 2], Diagnostics> {
-        let new = Self::analyse(new.0, &[new.1], None)?;
-        let old = Self::analyse(old.0, &[old.1], Some(&new))?;
-        Ok([old.complete()?, new.complete()?])
+        // Memory peaks during an analysis, so both run before anything else is kept.
+        let (before, after) = (analyse(old.0, &[old.1], None)?, analyse(new.0, &[new.1], None)?);
+        Ok([Self::read_within(old.0, &[old.1], None, before)?, Self::read_within(new.0, &[new.1], None, after)?])
     }
 
-    /// Makes the second pass, which adds what [`Self::analyse`] has left out.
-    fn complete(mut self) -> Result<Self, Diagnostics> {
-        let (mut finder, mut maps) = (Finder::with(Detail::Comparison), Vec::new());
-        let (mut is_compared, mut objects) = (self.is_compared.iter(), self.objects.iter_mut());
-        for_each_object(self.sources, &self.files, &mut |document, mut tree| {
-            if is_compared.next() == Some(&true)
-                && let Some(object) = objects.next()
-            {
-                remove_status(&mut tree);
-                object.json = comparable_json(&object.identity, serde_json::to_value(&tree).unwrap_or(Value::Null));
+    /// Returns a live side without the objects of other applications; `None` for any other side.
+    pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
+        only_if(self.is_live && !desired.is_live)?;
+        let analysis = analyse(self.sources, &self.files, Some(desired)).ok()?;
+        Self::read_within(self.sources, &self.files, Some(desired), analysis).ok()
+    }
+
+    /// Reads manifests, leaving out the live objects that applying `desired` would not touch.
+    fn read_within(
+        sources: &'a Sources,
+        files: &[SourceId],
+        desired: Option<&Side<'_>>,
+        analysis: Analysis,
+    ) -> Result<Self, Diagnostics> {
+        let Counts { objects, workloads, services } = analysis.counts;
+        let mut side = Self {
+            found: Found::default(),
+            sources,
+            objects: Vec::with_capacity(objects),
+            is_live: false,
+            status: Status::default(),
+            kinds: BTreeSet::new(),
+            analysis,
+            files: files.to_vec(),
+            index: Vec::new(),
+            instances: BTreeSet::new(),
+            namespaces: BTreeSet::new(),
+            has_rendered: false,
+            references: OnceCell::new(),
+        };
+        let (mut finder, mut maps) = (Finder::with(Detail::Comparison), Vec::with_capacity(objects));
+        finder.reserve(workloads, services);
+        for_each_object(sources, files, &mut |document, mut tree| {
+            if let Some(identity) = side.add(&mut tree, desired) {
                 finder.look(maps.len(), document, &tree);
-                maps.push(object.identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
+                maps.push(identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
             }
         })?;
-        self.found = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
-        Ok(self)
+        side.index = (0..side.objects.len()).collect();
+        side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
+        side.found = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
+        Ok(side)
     }
 
-    /// Returns a live side without the objects of other applications; `None` if they are left out already.
-    pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
-        (self.is_live && !self.is_restricted)
-            .then(|| Self::analyse(self.sources, &self.files, Some(desired)).and_then(Self::complete).ok())?
-    }
-
-    /// Adds an object and removes its status. Returns false for an object that is not compared.
-    fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> bool {
-        let identity = Identity::of(tree);
-        let value = serde_json::to_value(&*tree).unwrap_or(Value::Null);
-        let is_live = ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !value.at(field).is_null());
+    /// Adds an object and removes its status. Returns `None` for an object that is not compared.
+    fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> Option<&Identity> {
+        let (identity, value) = (Identity::of(tree), serde_json::to_value(&*tree).unwrap_or(Value::Null));
+        let is_live = is_live(&value);
         self.is_live |= is_live;
         self.kinds.insert(identity.kind.clone());
         self.status.observe(&identity, &value);
-        let is_untouched =
-            is_live && desired.is_some_and(|desired| !desired.is_live && !desired.manages(&identity, &value));
-        if identity.kind.is_empty() || is_untouched || live::is_generated(&identity.kind, &value, is_live) {
-            return false;
-        }
+        only_if(is_compared(&identity, &value, desired))?;
         remove_status(tree);
         self.instances.extend(instance(&value).map(str::to_owned));
         self.namespaces.extend(identity.namespace.clone());
@@ -179,9 +151,10 @@ impl<'a> Side<'a> {
         } else {
             typed::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
         };
-        let place = Place { document: self.objects.len(), path: FieldPath::root() };
-        self.objects.push(Object { identity, place, json: Box::default(), schema_error });
-        true
+        let (place, json) =
+            (Place { document: self.objects.len(), path: FieldPath::root() }, comparable_json(&identity, value));
+        self.objects.push(Object { identity, place, json, schema_error });
+        self.objects.last().map(|object| &object.identity)
     }
 
     /// Returns true if applying this side, with pruning, would update or delete a live object.
@@ -280,6 +253,33 @@ impl<'a> Side<'a> {
     pub(super) fn references(&self) -> &References {
         self.references.get_or_init(|| References::new(self))
     }
+}
+
+/// Analyses the objects that [`Side::read_within`] keeps. This needs all their trees at once, so it is a separate pass.
+fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
+    let (mut finder, mut trees) = (Finder::with(Detail::Analysis), Vec::new());
+    for_each_object(sources, files, &mut |document, mut tree| {
+        if is_compared(&Identity::of(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
+            remove_status(&mut tree);
+            finder.look(trees.len(), document, &tree);
+            // A clone has no spare capacity.
+            trees.push(tree.clone());
+        }
+    })?;
+    let analysis = Analysis::new(&finder.finish(&mut |number| trees.get(number).cloned()), sources, trees);
+    // The original is scattered over the freed trees, and would keep the allocator from reusing them for large lists.
+    Ok(analysis.clone())
+}
+
+fn is_live(object: &Value) -> bool {
+    ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !object.at(field).is_null())
+}
+
+/// Returns false for generated objects, and for live ones that applying `desired` would not touch.
+fn is_compared(identity: &Identity, object: &Value, desired: Option<&Side<'_>>) -> bool {
+    let is_live = is_live(object);
+    let is_untouched = is_live && desired.is_some_and(|desired| !desired.manages(identity, object));
+    !identity.kind.is_empty() && !is_untouched && !live::is_generated(&identity.kind, object, is_live)
 }
 
 fn sort_key(identity: &Identity) -> (&str, &str, Option<&str>) {

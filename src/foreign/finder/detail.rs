@@ -30,6 +30,8 @@ impl Detail {
         }
         if self == Self::Comparison {
             workload.selector = None;
+            workload.replicas.iter_mut().for_each(|replicas| replicas.field.clear());
+            workload.service_name.iter_mut().for_each(|name| name.field.clear());
             for container in containers {
                 container.path = FieldPath::root();
                 container.environment.words.iter_mut().for_each(|word| word.field.clear());

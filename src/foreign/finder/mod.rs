@@ -64,6 +64,12 @@ impl Finder {
         Self { detail, ..Self::default() }
     }
 
+    /// Allocates room for so many workloads and Services, so that their lists need not grow.
+    pub(crate) fn reserve(&mut self, workloads: usize, services: usize) {
+        self.candidates.reserve_exact(workloads);
+        self.services.reserve_exact(services);
+    }
+
     /// Looks at the objects of a document; `number` is that by which it is asked for again.
     pub fn look(&mut self, number: usize, document: &Document<'_>, node: &Node) {
         let origin = Origin::of(document, node);
