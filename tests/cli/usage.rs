@@ -109,6 +109,7 @@ fn the_version_is_printed_for_people_and_programs() {
     assert!(text.starts_with(&format!("rmq {number}\nRocketMQ ")) && text.contains("4.9.7"), "{text}");
     let json: serde_json::Value = serde_json::from_str(&rmq(["version", "-o", "json"]).run().success()).expect("JSON");
     assert_eq!(json["rmq"], number);
+    assert!(text.ends_with("\nRuntime: native\n") && json["runtime"] == "native", "{text}{json}");
     assert!(json["rocketmq"].as_array().is_some_and(|known| !known.is_empty()), "{json}");
     assert_eq!(rmq(["--version"]).run().success(), format!("rmq {number}\n"));
 }

@@ -1,4 +1,4 @@
-//! `rmq version`: its own, and those of RocketMQ that it knows.
+//! `rmq version`: its own version, the RocketMQ versions that it knows, and its runtime.
 
 use crate::diagnostic::Diagnostics;
 use crate::output::json;
@@ -12,7 +12,7 @@ use crate::cli::io;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "version",
-    about: "Print the version of rmq, and the RocketMQ versions that it knows",
+    about: "Print the version and runtime of rmq, and the RocketMQ versions that it knows",
     examples: "Examples:\n  {program} version\n  {program} version -o json",
     grammar,
     run,
@@ -24,11 +24,13 @@ fn grammar(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
-    let known =
-        Version { rmq: env!("CARGO_PKG_VERSION"), rocketmq: Table::all().map(|t| t.version().to_string()).collect() };
+    let (runtime, shown) =
+        if cfg!(target_family = "wasm") { ("webassembly", "WebAssembly") } else { ("native", "native") };
+    let rocketmq = Table::all().map(|table| table.version().to_string()).collect();
+    let known = Version { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime };
     io::write_stdout(&match text(matches, "output") {
         Some("json") => json::document(&known),
-        _ => format!("rmq {}\nRocketMQ {}\n", known.rmq, known.rocketmq.join(", ")),
+        _ => format!("rmq {}\nRocketMQ {}\nRuntime: {shown}\n", known.rmq, known.rocketmq.join(", ")),
     })
 }
 
@@ -36,4 +38,5 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
 struct Version {
     rmq: &'static str,
     rocketmq: Vec<String>,
+    runtime: &'static str,
 }

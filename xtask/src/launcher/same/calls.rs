@@ -159,7 +159,7 @@ pub const ALL: &[Call] = &[
     ("NO_COLOR=1 CLICOLOR_FORCE=1 rmq render -f nowhere.yaml", "error"),
     ("rmq completion bash | md5sum", "-"),
     ("rmq schema | md5sum", "-"),
-    ("rmq version -o json", "rmq"),
+    ("rmq version -o json | grep -v runtime", "rmq"),
     ("rmq __complete render --on", "--only"),
     // Signals.
     ("mkfifo p; exec 9<>p; (exec -a rmq \"$PROGRAM\" render -f - < p) & sleep 0.3; kill -INT $!; wait $!", "code 130"),
