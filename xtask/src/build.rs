@@ -16,6 +16,8 @@ pub enum Profile {
     Dev,
     /// What `cargo run --release` builds: what is measured.
     Release,
+    /// Optimised, but soon built: the WebAssembly module that `cargo xtask install` installs and the tests run.
+    Guest,
     /// Small: what is shipped.
     Dist,
     /// Smaller still: the web module that is shipped.
@@ -30,6 +32,7 @@ impl Profile {
         match self {
             Self::Dev => "dev",
             Self::Release => "release",
+            Self::Guest => "guest",
             Self::Dist => "dist",
             Self::Web => "web",
             Self::Plugin => "plugin",
@@ -44,14 +47,14 @@ impl Profile {
     /// Returns the profile of the web module that belongs to programs of this one.
     fn of_web_module(self) -> Self {
         match self {
-            Self::Dev | Self::Release => self,
+            Self::Dev | Self::Release | Self::Guest => self,
             Self::Dist | Self::Web | Self::Plugin => Self::Web,
         }
     }
 
     /// Returns that of modules which a host compiles once more: what was not optimised takes it minutes.
     pub fn of_guest(self) -> Self {
-        if self == Self::Dev { Self::Release } else { self }
+        if self == Self::Dev { Self::Guest } else { self }
     }
 }
 
@@ -112,10 +115,10 @@ pub fn wasi(profile: Profile) -> Result<PathBuf> {
 
 /// Builds the module for Helm 4 and returns its path; what is shipped has a profile of its own, as the web module has.
 pub fn helm_wasm(profile: Profile) -> Result<PathBuf> {
-    let profile = if profile.of_guest() == Profile::Release { Profile::Release } else { Profile::Plugin };
+    let profile = if profile == Profile::Dist { Profile::Plugin } else { profile.of_guest() };
     build(&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], profile)?;
     let module = target().join("wasm32-wasip1").join(profile.name()).join("rmq_helm_wasm.wasm");
-    if profile == Profile::Release {
+    if profile != Profile::Plugin {
         return Ok(module);
     }
     let small = module.with_file_name("plugin.wasm");
@@ -172,18 +175,23 @@ pub fn web_module(profile: Profile, calls: Calls) -> Result<PathBuf> {
 /// Puts a web module with its glue into a folder, as `rmq_web.js` and `rmq_web_bg.wasm`.
 pub fn glue(module: &Path, user: Glue, folder: &Path) -> Result<()> {
     let user = if user == Glue::Page { "page" } else { "node" };
-    process::step("wasm-bindgen", || process::run(tool("glue")?.arg(module).arg(folder).arg(user)))
+    process::step("wasm-bindgen", || process::run(tool("glue", &[])?.arg(module).arg(folder).arg(user)))
 }
 
 /// Builds the program that compiles for the launcher and returns a call of it.
 pub fn sandbox() -> Result<Command> {
-    tool("sandbox")
+    tool("sandbox", &[])
+}
+
+/// As [`sandbox`], for compiling for another architecture.
+pub fn cross_sandbox() -> Result<Command> {
+    tool("sandbox", &["--features", "cross"])
 }
 
 /// Builds a program of xtask that is too large to be part of it, and returns a call of it.
-fn tool(package: &str) -> Result<Command> {
+fn tool(package: &str, options: &[&str]) -> Result<Command> {
     eprintln!("    cargo build --package {package}");
-    process::run(cargo().args(["build", "--quiet", "--package", package]))?;
+    process::run(cargo().args(["build", "--quiet", "--package", package]).args(options))?;
     Ok(Command::new(target().join("debug").join(package)))
 }
 

@@ -1,5 +1,6 @@
 //! A real Helm with a home of its own: no plugin, no cache and no setting of this user.
 
+use std::ffi::OsString;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -75,6 +76,13 @@ impl Helm {
         &self.program
     }
 
+    /// Returns a PATH with these directories first, then this Helm, then the PATH of this process.
+    pub fn path_with_helm(&self, first: &[&Path]) -> Result<OsString> {
+        let rest = std::env::var_os("PATH").unwrap_or_default();
+        let own = first.iter().copied().chain(self.program.parent()).map(Path::to_path_buf);
+        Ok(std::env::join_paths(own.chain(std::env::split_paths(&rest)))?)
+    }
+
     /// Returns a call in the project's root, with stdin at its end.
     pub fn command(&self, args: &[&str]) -> Command {
         let mut command = self.run(&self.program);
@@ -112,6 +120,18 @@ impl Helm {
         let source = source.to_str().context("a path that is no text")?;
         self.call(&[&["plugin", "install", source], flags].concat())
     }
+}
+
+/// Returns the variables with which cargo finds this user's toolchain and crates although `HOME` is another directory.
+pub fn rust_environment() -> Vec<(OsString, OsString)> {
+    let home = std::env::home_dir().unwrap_or_default();
+    let defaults = [("CARGO_HOME", ".cargo"), ("RUSTUP_HOME", ".rustup")]
+        .map(|(name, path)| (name.into(), home.join(path).into()));
+    let is_for_rust = |name: &str| {
+        ["CARGO", "RUST", "SSL_CERT"].iter().any(|prefix| name.starts_with(prefix))
+            || name.to_lowercase().ends_with("_proxy")
+    };
+    defaults.into_iter().chain(std::env::vars_os().filter(|(name, _)| name.to_str().is_some_and(is_for_rust))).collect()
 }
 
 /// Returns the folder in which all homes lie.

@@ -4,9 +4,10 @@
 //! when it can, a step fails here and the packages can become better.
 
 mod archives;
-mod checkout;
+pub mod checkout;
 mod guest;
 mod home;
+pub mod install;
 mod limits;
 mod native;
 mod page;
@@ -34,10 +35,9 @@ pub fn run() -> Result<()> {
     check(Profile::Dev)
 }
 
-/// Asks both Helms about what is shipped, and about a checkout, which takes a whole build.
+/// Asks both Helms about what is shipped.
 pub fn run_shipped() -> Result<()> {
-    check(Profile::Dist)?;
-    process::step("a checkout", checkout::builds)
+    check(Profile::Dist)
 }
 
 fn check(profile: Profile) -> Result<()> {

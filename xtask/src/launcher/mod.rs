@@ -23,7 +23,7 @@ pub const MODULE: &str = "rmq.cwasm";
 /// Builds everything for this machine and returns the folder: `target/launcher` for what is shipped.
 pub fn build(profile: Profile) -> Result<PathBuf> {
     let folder = build::target().join(match profile {
-        Profile::Dev => "launcher-dev",
+        Profile::Dev | Profile::Guest => "launcher-dev",
         Profile::Release => "launcher-release",
         Profile::Dist | Profile::Plugin | Profile::Web => "launcher",
     });
@@ -51,7 +51,8 @@ fn fill(folder: &Path, profile: Profile, system: System) -> Result<()> {
         replace(&program, &folder.join(name))?;
     }
     process::step("compile rmq.wasm ahead of time", || {
-        process::run(build::sandbox()?.arg("compile").arg(wasm).arg(folder.join(MODULE)).arg(system.machine()))
+        let mut compiler = if system == System::here()? { build::sandbox()? } else { build::cross_sandbox()? };
+        process::run(compiler.arg("compile").arg(wasm).arg(folder.join(MODULE)).arg(system.machine()))
     })
 }
 

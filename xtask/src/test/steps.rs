@@ -85,6 +85,8 @@ pub const STEPS: &[Step] = &[
     step("corefile-words", Prove, "the words of Corefiles are those of the real CoreDNS", &[Go], judges::coredns::check),
     step("helm-values", Prove, "values merge as in Helm 3 and 4", RUST_AND_GO, helm_values::run),
     step("helm-plugins", Prove, "the packages work in Helm 3 and 4, as their page says", PLUGINS, helm_plugins::run),
+    step("install", Prove, "`cargo xtask install` gives kubectl and both Helms the WebAssembly plugins", RUST_AND_GO, helm_plugins::install::run),
+    step("install-from-git", Prove, "`cargo install --git` and `helm plugin install` work from a Git URL", RUST_AND_GO, helm_plugins::checkout::from_git),
     step("helm-plugins-dist", ProveAll, "so do those that are shipped", PLUGINS, helm_plugins::run_shipped),
     step("releases", ProveAll, "the packages run on the system that each is for, and install as their page says", dist::check::NEEDS, dist::check::run),
     step("helm-chart", ProveInShort, "the chart hands every value on, in Helm 3 and 4", RUST_AND_GO, helm_chart::run),

@@ -11,6 +11,9 @@ use std::time::{Duration, Instant};
 const USAGE: &str = "\
 usage: cargo xtask TASK
 
+  install [--prefix DIR] builds rmq as WebAssembly, and installs `kubectl rmq` and the post-renderer for Helm 3 and 4
+  uninstall [--prefix DIR]
+                         removes them again
   test [--list] [STEP…]  tries every part of rmq once, with the real programs; or the steps that are named
   prove [--all] [STEP…]  proves everything else: with `test` it is what CI runs; --all takes the long way
   web [dist]             builds the page, as a site and as one file, in target/page; dist makes it small
@@ -54,7 +57,8 @@ fn main() -> ExitCode {
     if let Some((_, opening)) = OPENINGS.iter().find(|(name, _)| *name == task && is_whole) {
         eprintln!("{opening}\n");
     }
-    match compiled().and_then(|program| become_it(&program, &args)) {
+    let package = if matches!(task, "install" | "uninstall") { "install" } else { "xtask" };
+    match compiled(package).and_then(|program| become_it(&program, &args)) {
         Ok(status) => ExitCode::from(u8::try_from(status.code().unwrap_or(1)).unwrap_or(1)),
         Err(error) => {
             eprintln!("xtask: {error}");
@@ -64,14 +68,14 @@ fn main() -> ExitCode {
 }
 
 /// Compiles the tasks and returns their program, which cargo puts beside this one.
-fn compiled() -> io::Result<PathBuf> {
+fn compiled(package: &str) -> io::Result<PathBuf> {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    cargo.args(["build", "--quiet", "--package", "xtask"]).current_dir(env!("CARGO_MANIFEST_DIR"));
+    cargo.args(["build", "--quiet", "--package", package]).current_dir(env!("CARGO_MANIFEST_DIR"));
     let status = patient(cargo)?;
     if !status.success() {
         return Err(io::Error::other("the tasks of the project do not compile"));
     }
-    Ok(std::env::current_exe()?.with_file_name(format!("xtask{}", std::env::consts::EXE_SUFFIX)))
+    Ok(std::env::current_exe()?.with_file_name(format!("{package}{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// Runs a quiet program to its end, and says every ten seconds that it still runs.

@@ -1,0 +1,31 @@
+//! The `include` list of Cargo.toml holds every file that the build reads.
+
+#![cfg(feature = "cli")]
+#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
+
+use std::path::Path;
+use std::process::Command;
+
+#[test]
+fn the_package_has_every_embedded_file_and_no_tests() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let args = ["package", "--list", "--allow-dirty", "--offline", "--package", "rmq"];
+    let output = Command::new(env!("CARGO")).args(args).current_dir(root).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let listed = String::from_utf8(output.stdout).unwrap();
+    let packaged: Vec<_> = listed.lines().filter_map(|file| root.join(file).canonicalize().ok()).collect();
+    assert!(!listed.lines().any(|file| file.starts_with("tests/")), "{listed}");
+
+    let mut embedded = 0;
+    for source in packaged.iter().filter(|file| file.extension().is_some_and(|extension| extension == "rs")) {
+        let text = std::fs::read_to_string(source).unwrap();
+        let built =
+            if source.ends_with("tests.rs") { "" } else { text.split("#[cfg(test)]\nmod tests {").next().unwrap() };
+        for rest in built.split("include_str!(\"").skip(1).chain(built.split("include_bytes!(\"").skip(1)) {
+            let file = source.with_file_name(rest.split('"').next().unwrap()).canonicalize().unwrap();
+            assert!(packaged.contains(&file), "{} is not in the package", file.display());
+            embedded += 1;
+        }
+    }
+    assert!(embedded > 20, "{embedded}");
+}

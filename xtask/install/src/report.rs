@@ -1,0 +1,74 @@
+//! Tells the user what was installed or removed, and what to run next.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::Result;
+
+use crate::files::{self, Existing};
+use crate::layout::{Layout, Link, POST_RENDERER};
+
+pub fn installed(layout: &Layout, links: &[(Link, Existing)]) -> Result<()> {
+    let version = files::run_installed(layout, &["--version"])?;
+    println!("\nInstalled {} as WebAssembly in {}\n", version.trim(), layout.data.display());
+    let rows = links.iter().map(|(link, before)| match before {
+        Existing::Free => (link.path.clone(), link.purpose.to_owned()),
+        Existing::LinkToNative => (link.path.clone(), format!("{}; replaces a link to the native rmq", link.purpose)),
+        Existing::Foreign => (link.path.clone(), "already existed, and is unchanged".to_owned()),
+    });
+    let rows: Vec<_> = rows.chain([(layout.helm_plugin(), "the post-renderer for Helm 4".to_owned())]).collect();
+    let width = rows.iter().map(|(path, _)| path.to_string_lossy().chars().count()).max().unwrap_or_default();
+    for (path, purpose) in rows {
+        println!("  {:width$}  {purpose}", path.to_string_lossy());
+    }
+    println!(
+        "
+Check it:    kubectl rmq version
+Helm 3:      helm install NAME CHART --post-renderer {POST_RENDERER}
+Helm 4:      HELM_PLUGINS={} helm install NAME CHART --post-renderer {POST_RENDERER}
+Remove it:   cargo xtask uninstall{}
+
+Helm's plugin directory is unchanged, because a Helm 4 plugin there disables all plugins of Helm 3.
+If you use only Helm 4, run this once and omit HELM_PLUGINS:
+  helm plugin install {}",
+        quoted(&layout.helm_4()),
+        layout.prefix.as_ref().map(|prefix| format!(" --prefix {}", quoted(prefix))).unwrap_or_default(),
+        quoted(&layout.helm_plugin()),
+    );
+    warn_about_path(layout, links);
+    Ok(())
+}
+
+/// Warns if the shell will not find the commands, or finds others first.
+fn warn_about_path(layout: &Layout, links: &[(Link, Existing)]) {
+    let directories: Vec<PathBuf> = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect();
+    let bin = layout.bin.canonicalize().ok();
+    let Some(position) = directories.iter().position(|directory| directory.canonicalize().ok() == bin) else {
+        eprintln!("\nwarning: {} is not on your PATH. Add it:", layout.bin.display());
+        eprintln!("  export PATH={}:\"$PATH\"", quoted(&layout.bin));
+        return;
+    };
+    for (link, _) in links.iter().filter(|(_, before)| *before != Existing::Foreign) {
+        let name = link.path.file_name().unwrap_or_default();
+        if let Some(other) = directories.iter().take(position).map(|one| one.join(name)).find(|path| path.is_file()) {
+            eprintln!("\nwarning: {} comes first on your PATH, and hides {}", other.display(), link.path.display());
+        }
+    }
+}
+
+pub fn uninstalled(layout: &Layout, removed: &[PathBuf]) {
+    for path in removed {
+        println!("Removed {}", path.display());
+    }
+    if removed.is_empty() {
+        println!("Nothing is installed in {}. If you installed with --prefix, pass it again.", layout.data.display());
+    } else if layout.data.exists() {
+        println!("Kept {}: it contains other files.", layout.data.display());
+    }
+}
+
+/// Returns a path as one word of a POSIX shell.
+fn quoted(path: &Path) -> String {
+    let text = path.to_string_lossy();
+    let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-+".contains(letter));
+    if is_plain { text.into_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
