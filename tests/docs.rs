@@ -326,6 +326,49 @@ fn the_documents_of_the_post_render_page_work() {
     assert!(stdout.contains("managed-by: Helm\n") && stdout.contains("name: mq-broker-g1\n"), "{stdout}");
 }
 
+/// Runs the program in a new directory with one file, and returns its output. It must not warn.
+fn output_with_file(name: &str, text: &str, words: &[&str]) -> String {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("docs-{name}"));
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join(name), text).unwrap();
+    let done = Command::new(env!("CARGO_BIN_EXE_rmq")).args(words).current_dir(&folder).output().unwrap();
+    let stderr = String::from_utf8_lossy(&done.stderr);
+    assert!(done.status.success() && !stderr.contains("warning["), "{words:?}: {stderr}");
+    String::from_utf8(done.stdout).unwrap()
+}
+
+#[test]
+fn the_first_screen_of_the_readme_shows_real_output() {
+    let blocks = parse(&read(&root().join("README.md"))).blocks;
+    let [(_, values), (_, session), ..] = &blocks[..] else { panic!("too few blocks") };
+    let session = session.join("\n");
+    assert_eq!(session.matches("$ kubectl rmq ").count(), 2);
+    for call in session.split("$ kubectl rmq ").skip(1) {
+        let (command, shown) = call.split_once('\n').unwrap();
+        let (words, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
+        let output = output_with_file("values.yaml", &values.join("\n"), &words.split(' ').collect::<Vec<_>>());
+        let output = output.lines().filter(|line| line.contains(pattern)).collect::<Vec<_>>().join("\n");
+        let mut rest = output.as_str();
+        for excerpt in shown.split('…').map(str::trim) {
+            rest = rest.split_once(excerpt).unwrap_or_else(|| panic!("{command} prints no {excerpt}:\n{output}")).1;
+        }
+        assert_eq!(rest, "", "{command}");
+    }
+}
+
+#[test]
+fn the_argo_cd_plugin_renders_the_document_of_its_guide() {
+    let blocks = parse(&read(&root().join("docs/guides/gitops.md"))).blocks;
+    let (_, document) =
+        blocks.iter().find(|(_, lines)| lines.iter().any(|line| line == "kind: RocketMQCluster")).unwrap();
+    let plugin: serde_json::Value = serde_yaml::from_str(&read(&root().join("packaging/argo-cd/plugin.yaml"))).unwrap();
+    let command = plugin["spec"]["generate"]["command"].as_array().unwrap();
+    let words: Vec<&str> = command.iter().skip(1).map(|word| word.as_str().unwrap()).collect();
+    let manifests = output_with_file("rocketmq.yaml", &document.join("\n"), &words);
+    assert!(manifests.contains("  name: rocketmq-broker\n  namespace: mq\n"), "{manifests}");
+    assert!(!manifests.contains("managed-by: Helm") && !manifests.contains(".default.svc"), "{manifests}");
+}
+
 #[test]
 fn the_post_render_page_names_every_field_of_the_configuration() {
     fn paths(fields: rmq::settings::Fields, parent: &str) -> Vec<String> {

@@ -187,10 +187,10 @@ fn the_examples_for_ci_pass_a_healthy_cluster_and_stop_a_broken_one() {
     let healthy = include_str!("../lint/healthy.yaml");
     let broken = healthy.replace("brokerId=0", "brokerIP1=127.0.0.1");
     let mut blocks = include_str!("../../docs/lint.md").split("```yaml\n").skip(1);
-    for pointer in ["/0/run", "/rocketmq/script", "/repos/0/hooks/0/entry"] {
+    for pointer in ["/jobs/rocketmq/steps/3/run", "/rocketmq/script/1", "/repos/0/hooks/0/entry"] {
         let (block, _) = blocks.next().unwrap().split_once("```").unwrap();
         let job: serde_json::Value = serde_yaml::from_str(block).unwrap();
-        let command = job.pointer(pointer).unwrap().as_str().unwrap().strip_prefix("rmq ").unwrap();
+        let command = job.pointer(pointer).unwrap().as_str().unwrap().split_once("rmq ").unwrap().1;
         for (manifests, code) in [(healthy, 0), (&broken, 1)] {
             let folder = Folder::new().with("deploy/mq.yaml", manifests);
             let answer = rmq(command.split(' ')).in_folder(folder.path()).run();

@@ -17,10 +17,13 @@ use crate::world::World;
 /// README in every run: it is what people try first.
 pub const README: Scenario = Scenario {
     name: "readme",
-    about: "the commands of README, typed into a shell: a message on one node, then a cluster on three",
+    about: "the commands of README and of the GitOps guide, typed into a shell: a message on one node, a cluster on three",
     extent: Extent::Always,
     tools: &[FIVE, Tool::Helm],
-    run: |stage, measured| read_by(stage, measured, "readme", &["README.md"]),
+    run: |stage, measured| {
+        read_by(stage, measured, "readme", &["README.md"])?;
+        read_by(stage, measured, "gitops", &["docs/guides/gitops.md"])
+    },
 };
 
 pub const SCENARIO: Scenario = Scenario {
@@ -39,7 +42,6 @@ pub const SCENARIO: Scenario = Scenario {
 /// The guides in their order; those of one reader are about one cluster.
 const GUIDES: &[&[&str]] = &[
     &["docs/guides/bare-metal.md", "docs/guides/cannot-connect.md", "docs/guides/production.md"],
-    &["docs/guides/gitops.md"],
     &["docs/guides/air-gapped.md"],
 ];
 
@@ -52,6 +54,21 @@ const PRINTED: &str = "<!-- prints: smoke-test -->";
 /// The namespace of everybody who names none.
 const NAMESPACE: &str = "default";
 
+/// Creates the parts of Argo CD that the guide patches: its repo server, without Pods, with the volumes that plugins mount.
+const ARGO_CD: &str = "kubectl create namespace argocd && kubectl -n argocd create -f - <<END
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: argocd-repo-server}
+spec:
+  replicas: 0
+  selector: {matchLabels: {app: argocd-repo-server}}
+  template:
+    metadata: {labels: {app: argocd-repo-server}}
+    spec:
+      containers: [{name: argocd-repo-server, image: argocd}]
+      volumes: [{name: var-files, emptyDir: {}}, {name: plugins, emptyDir: {}}]
+END";
+
 /// Types what these pages show, one after the other, at a desk of its own.
 fn read_by(stage: &mut Stage, measured: &mut Measured, name: &str, pages: &[&str]) -> Result<()> {
     stage.spend()?;
@@ -60,13 +77,14 @@ fn read_by(stage: &mut Stage, measured: &mut Measured, name: &str, pages: &[&str
     for folder in ["charts", "examples", "packaging"] {
         link(&project.join(folder), &desk.folder.join(folder))?;
     }
+    // The step `install` tests the WebAssembly plugin at this path. Here, the plugin that calls the native `rmq` replaces it.
+    let plugins = desk.folder.join(".local/share/rmq/helm4");
+    std::fs::create_dir_all(&plugins)?;
+    link(&project.join("packaging/helm-4"), &plugins.join("rmq-post-renderer"))?;
     desk.typed("git init", 0)?;
     for page in pages {
         let text = std::fs::read_to_string(project.join(page)).with_context(|| format!("cannot read {page}"))?;
-        let asked = blocks(&text, ASKED).concat().into_iter().map(|command| {
-            let is_of_helm_alone = command.starts_with("helm plugin");
-            if is_of_helm_alone { command } else { command + " --dry-run=server" }
-        });
+        let asked = blocks(&text, ASKED).concat().into_iter().map(|command| command + " --dry-run=server");
         let commands: Vec<String> = asked.chain(blocks(&text, TYPED).concat()).collect();
         ensure!(!commands.is_empty(), "{page} has no block behind {TYPED}");
         for command in &commands {
@@ -86,6 +104,9 @@ fn typed(world: &Arc<World>, desk: &Desk, command: &str) -> Result<()> {
         let values = values.display().to_string();
         let objects = manifest::render(&world.tools, Release::NAME, NAMESPACE, &["-f", &values])?;
         Release::of_others(world, NAMESPACE, objects).make_folders()?;
+    }
+    if command.starts_with("kubectl -n argocd create") {
+        desk.typed(ARGO_CD, 0)?;
     }
     // Our kubelet hands out no logs.
     if command.starts_with("kubectl logs") { message_is_read(world) } else { desk.typed(command, 0).map(drop) }
