@@ -40,8 +40,6 @@ exports! { start:
     edit as edit;
     /// Tells where a value of a text stands.
     locate as locate;
-    /// Draws the map of a cluster, and tells what comes of a loss.
-    map as map;
     /// Tells by which commands a cluster comes to Kubernetes.
     commands as commands;
 }
@@ -72,6 +70,8 @@ exports! { later:
     reach as reach;
     /// Tells what is wrong with manifests and config files of anyone, as `rmq lint` does.
     lint as lint;
+    /// Draws the map of a cluster, and tells what comes of a loss.
+    map as map;
     /// Draws the map of the cluster that manifests of anyone describe, and tells what comes of a loss.
     survey as survey;
     /// Tells what a change does to a cluster that runs, as `rmq plan` does.

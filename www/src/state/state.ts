@@ -33,7 +33,7 @@ export const INITIAL: State = {
   namespace: "",
   stream: "",
   harden: true,
-  tab: "map",
+  tab: "manifests",
   view: "yaml",
   options: {},
 };

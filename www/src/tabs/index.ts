@@ -10,4 +10,4 @@ import { plan } from "./plan";
 import { report } from "./report";
 import type { Tab } from "./tab";
 
-export const TABS: readonly Tab[] = [map, manifests, dns, connect, plan, changes, report, install];
+export const TABS: readonly Tab[] = [manifests, dns, map, connect, plan, changes, report, install];

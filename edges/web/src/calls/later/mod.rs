@@ -11,6 +11,7 @@ pub(crate) mod fields;
 pub(crate) mod hosts;
 pub(crate) mod hover;
 pub(crate) mod lint;
+pub(crate) mod map;
 pub(crate) mod plan;
 pub(crate) mod post_render;
 pub(crate) mod reach;

@@ -10,7 +10,7 @@ use rmq::source::Sources;
 use rmq::values::Input;
 use serde::Deserialize;
 
-use crate::calls::start::map::{Response, told};
+use super::map::{Response, told};
 use crate::request::Text;
 
 #[derive(Debug, Deserialize)]

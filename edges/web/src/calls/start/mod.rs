@@ -1,10 +1,9 @@
-//! What the page asks for from its first moment: the map, the manifests, the steps, and changes of the values.
+//! The calls in the first module that the page loads: manifests, installation steps, and edits of the values.
 
 pub(crate) mod commands;
 pub(crate) mod edit;
 pub(crate) mod given;
 pub(crate) mod locate;
-pub(crate) mod map;
 pub(crate) mod render;
 
 use rmq::yaml::FieldPath;
