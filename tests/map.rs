@@ -141,8 +141,22 @@ fn a_finding_stands_at_the_pods_that_it_hurts() {
 fn a_finding_in_a_config_file_stands_only_at_those_who_read_it() {
     let map = map_of(include_str!("lint/grown.yaml"));
     // One ConfigMap holds the files of three controllers, the proxies and the dashboard.
-    let marks = |code: &str| map.matches(&format!("data-finding=\"{code}\"")).count();
+    let marks = |code: &str| map.matches(&format!("{code}: ")).count();
     assert_eq!((marks("RMQ414"), marks("RMQ335")), (3, 1), "{map}");
+}
+
+#[test]
+fn a_box_has_one_badge_with_a_count_and_a_sidecar_has_no_box() {
+    let map = map_of(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: broker}\nspec:\n  template:\n    spec:\n      containers:\n      \
+         - {name: broker, image: 'apache/rocketmq:latest', command: [sh, mqbroker]}\n      \
+         - {name: exporter, image: 'apache/rocketmq-exporter:0.0.2'}\n",
+    );
+    assert_eq!(map.matches("data-pod=").count(), 1, "{map}");
+    let [_, badge] = map.split("data-findings=\"").collect::<Vec<_>>()[..] else { panic!("{map}") };
+    let count = badge.split_once('"').unwrap().0.split(' ').count();
+    assert!(count > 1, "{map}");
+    assert_eq!(texts(badge)[0].1, count.to_string());
 }
 
 #[test]

@@ -93,6 +93,27 @@ fn parts_are_found_by_what_they_run_and_not_by_a_name() {
 }
 
 #[test]
+fn a_sidecar_is_not_a_second_broker() {
+    let mounted = "env: [{name: NAMESRV_ADDR, value: x}], volumeMounts: [{name: config, mountPath: /etc/mq}]";
+    let by_command = "image: apache/rocketmq, command: [sh, mqbroker]";
+    let by_image = "image: apache/rocketmq-broker";
+    let by_config = "image: corp/mq, command: [/start.sh]";
+    for (broker, sidecar) in [
+        (by_command, "name: metrics, image: bitnami/jmx-exporter"),
+        (by_command, "name: logs, image: elastic/filebeat"),
+        (by_command, "name: exporter, image: apache/rocketmq-broker"),
+        (by_image, "name: logs, image: busybox, command: [/ship.sh]"),
+        (by_config, "name: metrics, image: corp/mq-exporter"),
+    ] {
+        let containers = format!("{{name: broker, {broker}, {mounted}}}\n      - {{{sidecar}, {mounted}}}");
+        let found = found(&(deployment(&containers) + BROKER_CONF));
+        let brokers = found.parts.iter().filter(|part| part.role == super::Role::Broker);
+        let names: Vec<&str> = brokers.map(|part| part.container.as_ref().unwrap().name.as_str()).collect();
+        assert_eq!(names, ["broker"], "{containers}");
+    }
+}
+
+#[test]
 fn passing_pods_and_strangers_are_no_parts() {
     let job = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, \
                image: apache/rocketmq, command: [sh, mqbroker]}]}}}\n";

@@ -106,10 +106,12 @@ impl<'a> Scene<'a> {
         self.pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
     }
 
-    /// Returns what runs beside the brokers, wherever Kubernetes puts it.
+    /// Returns one box for each workload without a server. A sidecar of a server has no box of its own.
     fn loose(&self, model: &Model) -> Vec<Pod> {
-        let is_loose = |role| !matches!(role, Role::NameServer | Role::Controller | Role::Broker);
-        let own = model.containers.iter().zip(&self.workloads).filter(|(container, _)| is_loose(container.role));
+        let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
+        let mut drawn = BTreeSet::new();
+        drawn.extend(model.containers.iter().filter(|one| is_server(one.role)).map(|server| &server.name));
+        let own = model.containers.iter().zip(&self.workloads).filter(|(container, _)| drawn.insert(&container.name));
         let count = |name: &String| {
             let team = model.proxies.iter().map(|proxies| &proxies.team).find(|team| team.name == *name);
             team.map_or(1, |team| u32::try_from(team.pods.len()).unwrap_or(u32::MAX))

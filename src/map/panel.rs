@@ -48,7 +48,7 @@ impl<'a> Panel<'a> {
     pub(super) fn beside_node(&self, number: usize, room: i32, picker: &str) -> (String, Font, &'static str) {
         match self.picture.nodes.get(number) {
             _ if self.picture.gone.contains(&self.picture.node_name(number)) => {
-                (said::OFF.text(self.language).to_owned(), Font::Plain(13), "head bad sign end")
+                (said::OFF.text(self.language).to_owned(), Font::Plain(13), "head shut sign end")
             }
             Some(node) => (fit(&node.address, room, Font::Mono(12)), Font::Mono(12), "mono quiet end"),
             None => (picker.to_owned(), Font::Plain(12), "quiet end"),
@@ -83,22 +83,35 @@ impl<'a> Panel<'a> {
         self.faults(pods, (x, y), room);
     }
 
-    /// Draws a triangle for each thing that was found about the Pods of a box, as far as its upper edge has room.
+    /// Draws one badge on the upper edge of a box, with the number of findings about its Pods.
+    ///
+    /// The badge has the colour, code and line of the most severe finding. `data-findings` lists all as `CODE:LINE`.
     pub(super) fn faults(&mut self, pods: &[&Pod], (x, y): Point, room: i32) {
         let mut all: Vec<&Mark> = Vec::new();
-        for fault in pods.iter().flat_map(|pod| &pod.faults) {
-            if !all.contains(&fault) {
-                all.push(fault);
+        for severity in [Severity::Error, Severity::Warning] {
+            for fault in pods.iter().flat_map(|pod| &pod.faults).filter(|fault| fault.severity == severity) {
+                if !all.contains(&fault) {
+                    all.push(fault);
+                }
             }
         }
-        for (fault, x) in all.into_iter().zip((x + 12..=x + room - 12).rev().step_by(18)) {
-            let (code, line) = (fault.code.to_string(), fault.line.to_string());
-            self.above.begin(&[("class", state(fault.severity)), ("data-finding", &code), ("data-line", &line)]);
-            self.above.title(&format!("{code}: {}", fault.message));
-            self.above.path(&format!("M{x} {}l8 14h-16z", y - 6), "sign rim");
-            self.above.path(&format!("M{x} {}v4.5m0 1.4v1.6", y - 1), "cut");
-            self.above.end();
-        }
+        let Some(worst) = all.first() else { return };
+        let each = |text: fn(&Mark) -> String| all.iter().map(|fault| text(fault)).collect::<Vec<_>>();
+        self.above.begin(&[
+            ("class", state(worst.severity)),
+            ("data-finding", &worst.code.to_string()),
+            ("data-line", &worst.line.to_string()),
+            ("data-findings", &each(|fault| format!("{}:{}", fault.code, fault.line)).join(" ")),
+        ]);
+        self.above.title(&each(|fault| format!("{}: {}", fault.code, fault.message)).join("\n"));
+        let count = all.len().to_string();
+        let size = width(&count, Font::Plain(11)) + 26;
+        let left = x + room - 6 - size;
+        self.above.rect((left, y - 9), (size, 16), 8, "sign rim");
+        self.above.path(&format!("M{} {}l5.5 10h-11z", left + 11, y - 6), "in-open");
+        self.above.path(&format!("M{} {}v3.5m0 1v1.3", left + 11, y - 3), "way");
+        self.above.text((left + 20, y + 3), &count, "small in-open");
+        self.above.end();
     }
 
     /// Names the first of these findings, which are about no single Pod, at the right end of a line.

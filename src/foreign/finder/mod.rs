@@ -21,6 +21,7 @@ use crate::documents::{self, Document, Identity, Object, Origin};
 use crate::yaml::{FieldPath, Node};
 
 mod missing;
+mod sidecar;
 
 /// Looks at the objects of a stream, one after another.
 #[derive(Debug, Default)]
@@ -276,18 +277,15 @@ fn add(found: &mut Found, candidate: Candidate, files: &Files<'_>) {
             program: None,
         });
     }
-    let started: Vec<Role> =
-        containers.iter().flat_map(|one| &one.start.programs).map(|program| program.role).collect();
-    for mut container in containers {
-        // A script beside a server often has its image and its files.
-        let stands_beside = container.start.has_command && container.start.programs.is_empty();
+    let beside: Vec<Vec<Role>> = containers.iter().map(|container| sidecar::of(container, &containers)).collect();
+    for (mut container, beside) in containers.into_iter().zip(beside) {
         let mut evidence = std::mem::take(&mut container.evidence);
         let mounted = files.mounted(&container, &workload);
         evidence.extend(config_signs(&mounted, files.maps));
         match weigh(&evidence) {
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
-            Verdict::Roles(roles) if stands_beside && roles.iter().all(|role| started.contains(role)) => {}
+            Verdict::Roles(roles) if roles.iter().all(|role| beside.contains(role)) => {}
             Verdict::Unsure => found.unsure.push(Unsure {
                 identity: workload.identity.clone(),
                 template: workload.template.clone(),
