@@ -5,7 +5,6 @@ use rmq::output::json;
 use rmq::source::{Location, Sources};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use wasm_bindgen::prelude::JsError;
 
 use crate::utf16::Units;
 
@@ -13,7 +12,7 @@ use crate::utf16::Units;
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Response<'a, T> {
-    /// What the call asks for; its fields are absent when a finding is an error.
+    /// The result; its fields are absent if [`OnError`] drops it.
     #[serde(flatten)]
     value: Option<T>,
     /// What was found.
@@ -42,25 +41,37 @@ pub(crate) struct Range {
     pub(crate) to: usize,
 }
 
-/// Reads a request, does its work, and writes what came of it.
+/// What happens to the result of a call when a finding is an error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OnError {
+    /// The result is dropped, as the command line prints none.
+    Drop,
+    /// The result is kept, because it describes the findings.
+    #[cfg(feature = "later")]
+    Keep,
+}
+
+/// Parses a request, runs the call, and serialises its response.
 pub(crate) fn answer<Q: DeserializeOwned, T: Serialize>(
     request: &str,
     work: impl FnOnce(Q, &mut Sources) -> Report<T>,
-) -> Result<String, JsError> {
-    respond(request, work).map_err(JsError::from)
-}
-
-pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
-    request: &str,
-    work: impl FnOnce(Q, &mut Sources) -> Report<T>,
+    on_error: OnError,
 ) -> serde_json::Result<String> {
     let request: Q = serde_json::from_str(request)?;
     let mut sources = Sources::new();
     let Report { value, mut diagnostics } = work(request, &mut sources);
     diagnostics.sort();
-    let value = value.filter(|_| !diagnostics.has_errors());
-    let exit_code = if value.is_some() { 0 } else { 2 };
+    let exit_code = if value.is_some() && !diagnostics.has_errors() { 0 } else { 2 };
+    let value = value.filter(|_| exit_code == 0 || on_error != OnError::Drop);
     serde_json::to_string(&Response { value, diagnostics: findings(&sources, &diagnostics), exit_code })
+}
+
+#[cfg(test)]
+pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
+    request: &str,
+    work: impl FnOnce(Q, &mut Sources) -> Report<T>,
+) -> serde_json::Result<String> {
+    answer(request, work, OnError::Drop)
 }
 
 fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {

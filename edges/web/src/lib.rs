@@ -18,7 +18,7 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// Declares the exports: each is the call of the module of the same name.
 macro_rules! exports {
-    ($when:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
+    ($when:ident, $on_error:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
         $(#[$doc])*
         ///
         /// # Errors
@@ -26,12 +26,12 @@ macro_rules! exports {
         /// When the request is not of its form.
         #[wasm_bindgen(js_name = $js)]
         pub fn $name(request: &str) -> Result<String, JsError> {
-            answer::answer(request, calls::$when::$name::answer)
+            Ok(answer::answer(request, calls::$when::$name::answer, answer::OnError::$on_error)?)
         }
     )+};
 }
 
-exports! { start:
+exports! { start, Drop:
     /// Renders the manifests of a cluster, as `rmq render` does.
     render as render;
     /// Tells what a text of values gives, without defaults.
@@ -45,7 +45,7 @@ exports! { start:
 }
 
 #[cfg(feature = "later")]
-exports! { later:
+exports! { later, Drop:
     /// Tells why one object of a cluster is as it is.
     reasons as reasons;
     /// Tells every field of the values, for a form.
@@ -68,8 +68,6 @@ exports! { later:
     addresses as addresses;
     /// Tells what a client needs where it runs, as `rmq addresses --from` does.
     reach as reach;
-    /// Tells what is wrong with manifests and config files of anyone, as `rmq lint` does.
-    lint as lint;
     /// Draws the map of a cluster, and tells what comes of a loss.
     map as map;
     /// Draws the map of the cluster that manifests of anyone describe, and tells what comes of a loss.
@@ -80,4 +78,10 @@ exports! { later:
     post_render as postRender;
     /// Tells what the words of the other calls may be.
     choices as choices;
+}
+
+#[cfg(feature = "later")]
+exports! { later, Keep:
+    /// Tells what is wrong with manifests and config files of anyone, as `rmq lint` does.
+    lint as lint;
 }

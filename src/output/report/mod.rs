@@ -2,6 +2,7 @@
 //!
 //! Helm 4 drops whatever a post-renderer says on stderr, so the findings are here as well.
 
+mod outline;
 mod parts;
 #[cfg(feature = "cli")]
 pub(crate) mod summary;
@@ -19,6 +20,8 @@ use crate::passes::{Effect, Left, Planned};
 use crate::pipeline::{Changed, Expansion, PostRendered};
 use crate::source::Sources;
 use crate::yaml::edit::{CannotEdit, Edit};
+
+pub use outline::{Section, outline};
 
 /// Returns a sentence in the language of the reader; nothing if it stays as it is.
 pub type Translate = fn(&str) -> Option<String>;
@@ -84,6 +87,12 @@ impl Text {
         text
     }
 
+    /// Returns the old or new value of a change. Only placeholders are translated, never what the user wrote.
+    fn value(&self, value: Option<&str>) -> String {
+        let text = shown(value);
+        if value.is_none() || text.starts_with("a text of ") { self.said(&text) } else { text }
+    }
+
     fn push(&mut self, sentence: &str, gaps: &[&str]) {
         self.text += &self.filled(sentence, gaps);
         self.text.push('\n');
@@ -128,12 +137,7 @@ impl Text {
     fn push_object(&mut self, object: &Changed) {
         let label = label(&object.identity, &object.origin);
         for change in &object.changes {
-            // What users wrote is not translated.
-            let value = |value: Option<&str>| {
-                let text = shown(value);
-                if value.is_none() || text.starts_with("a text of ") { self.said(&text) } else { text }
-            };
-            let (before, after) = (value(change.before.as_deref()), value(change.after.as_deref()));
+            let (before, after) = (self.value(change.before.as_deref()), self.value(change.after.as_deref()));
             let why = change.why.as_ref().map(|why| self.filled(": {}", &[&self.told(why)])).unwrap_or_default();
             let (path, cost) = (one_line(&change.path), self.said(cost(change.effect)));
             let gaps = [&label, &path, &before, &after, &why, change.pass, &cost];

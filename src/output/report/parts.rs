@@ -25,15 +25,15 @@ pub(super) fn push(out: &mut Text, sources: &Sources, found: &Found) {
     }
 }
 
-fn parts(found: &Found) -> impl Iterator<Item = (&Part, &Workload)> {
+pub(super) fn parts(found: &Found) -> impl Iterator<Item = (&Part, &Workload)> {
     found.parts.iter().filter_map(|part| Some((part, found.workload(part)?)))
 }
 
 /// The positions of signs: all of them stand in the one stream.
-struct Positions<'a>(Option<(SourceId, Lines<'a>)>);
+pub(super) struct Positions<'a>(Option<(SourceId, Lines<'a>)>);
 
 impl<'a> Positions<'a> {
-    fn of(sources: &'a Sources, found: &Found) -> Self {
+    pub(super) fn of(sources: &'a Sources, found: &Found) -> Self {
         let signs = found.parts.iter().flat_map(|part| &part.evidence);
         let mut signs = signs.chain(found.unsure.iter().flat_map(|unsure| &unsure.evidence));
         let stream = signs.find_map(|sign| sign.location).map(|location| location.source);
@@ -46,7 +46,7 @@ impl<'a> Positions<'a> {
     }
 }
 
-fn reasons(out: &Text, positions: &Positions<'_>, evidence: &[Evidence]) -> String {
+pub(super) fn reasons(out: &Text, positions: &Positions<'_>, evidence: &[Evidence]) -> String {
     let reason = |sign: &Evidence| {
         let line = positions.get(sign).map(|position| out.filled(" (line {})", &[&position.line.to_string()]));
         out.told(&sign.text) + &line.unwrap_or_default()

@@ -1,10 +1,10 @@
 //! `rmq lint`.
 
 use rmq::diagnostic::{Report, Sentence};
-use rmq::lint::Left;
+use rmq::lint::{self, Left};
 use rmq::pipeline;
 use rmq::settings::Language;
-use rmq::source::Sources;
+use rmq::source::{Location, Sources, Span};
 use serde::{Deserialize, Serialize};
 
 use super::tongue;
@@ -39,5 +39,9 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     });
     let said = |english: &Sentence| (tongue(request.language).sentence)(english).unwrap_or_else(|| english.to_string());
     let unseen = done.unseen_said.iter().map(said).collect();
-    Report { value: Some(Response { seen: done.seen, unseen, tool }), diagnostics: done.findings }
+    let mut diagnostics = lint::known(sources, &files, &done.findings);
+    for (source, left) in &done.left {
+        diagnostics.push(left.refuse(sources, Location { source: *source, span: Span::new(0, 0) }));
+    }
+    Report { value: Some(Response { seen: done.seen, unseen, tool }), diagnostics }
 }

@@ -31,6 +31,8 @@ pub(crate) struct Response {
     output: String,
     /// What `--report` writes.
     report: String,
+    /// The same report, grouped by object.
+    sections: Vec<report::Section>,
 }
 
 pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
@@ -44,5 +46,5 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     let report = report::text_in(sources, &done, tongue);
     let list = results::resource_list(sources, stream, &done);
     let output = |done: PostRendered| list.unwrap_or_else(|| done.texts(sources.text(stream)).collect());
-    done.map(|done| Response { output: output(done), report })
+    done.map(|done| Response { sections: report::outline(sources, &done, tongue), output: output(done), report })
 }

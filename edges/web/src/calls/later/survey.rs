@@ -3,6 +3,7 @@
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::survival::Setup;
 use rmq::diagnostic::Report;
+use rmq::lint;
 use rmq::map::{self, Look, Picture, Width};
 use rmq::pipeline;
 use rmq::settings::Language;
@@ -29,7 +30,10 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     let files: Vec<_> = request.files.into_iter().map(|file| sources.add(file.name, file.text)).collect();
     let look = Look { width: request.width, language: request.language, is_alone: false };
     let survey = pipeline::survey(sources, &files);
-    if let Some(survey) = survey.value {
+    if let Some(mut survey) = survey.value {
+        let found = survey.faults.iter().map(|fault| fault.finding.clone()).collect();
+        let reported = lint::known(sources, &files, &found);
+        survey.faults.retain(|fault| reported.iter().any(|finding| *finding == fault.finding));
         let picture = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
         let picture = checked(picture, sources, &inputs);
@@ -51,7 +55,7 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
             request.without,
         ));
     }
-    match Picture::of_config(sources.text(*file), &linted.findings) {
+    match Picture::of_config(sources.text(*file), &lint::known(sources, &files, &linted.findings)) {
         Some(picture) => Report::done(Response::from(map::svg(&picture, look))),
         None => Report::failed(diagnostics),
     }

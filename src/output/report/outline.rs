@@ -1,0 +1,128 @@
+//! The report grouped by object and translated, for a front end that lays it out itself.
+
+use serde::Serialize;
+
+use super::parts::{Positions, parts, reasons};
+use super::{Text, Tongue, left_alone};
+use crate::documents::Identity;
+use crate::foreign::LOSS;
+use crate::output::one_line;
+use crate::passes::Effect;
+use crate::pipeline::{Changed, PostRendered};
+use crate::source::Sources;
+
+/// Everything that the report says about one object.
+#[derive(Clone, Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Section {
+    object: String,
+    template: Option<String>,
+    recognised: Vec<Recognised>,
+    /// The objects that a `RocketMQCluster` was expanded into.
+    expanded: Vec<String>,
+    changes: Vec<Change>,
+    added: Vec<Addition>,
+    skipped: Vec<Skipped>,
+    /// True if the document was rewritten, which drops its comments.
+    is_rewritten: bool,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct Recognised {
+    /// `None` if the container belongs to RocketMQ, but its role is unknown.
+    role: Option<&'static str>,
+    container: Option<String>,
+    because: String,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct Change {
+    path: String,
+    before: Option<String>,
+    after: Option<String>,
+    why: Option<String>,
+    pass: &'static str,
+    effect: Effect,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct Addition {
+    object: String,
+    pass: &'static str,
+    effect: Effect,
+}
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Skipped {
+    why: String,
+    passes: String,
+    /// True if the passes were skipped because a restart would lose messages.
+    risks_loss: bool,
+}
+
+/// Returns one section for each object in the report, without findings. Objects that risk message loss come first.
+pub fn outline(sources: &Sources, done: &PostRendered, tongue: Tongue) -> Vec<Section> {
+    let words = Text { text: String::new(), tongue };
+    let positions = Positions::of(sources, &done.found);
+    let mut all = Vec::new();
+    for (part, workload) in parts(&done.found) {
+        let container = part.container.as_ref().map(|container| one_line(&container.name));
+        let because = reasons(&words, &positions, &part.evidence);
+        let entry = Recognised { role: Some(part.role.word()), container, because };
+        update(&mut all, &workload.identity, workload.template.as_deref(), |own| own.recognised.push(entry));
+    }
+    for unsure in &done.found.unsure {
+        let because = reasons(&words, &positions, &unsure.evidence);
+        let entry = Recognised { role: None, container: Some(one_line(&unsure.container)), because };
+        update(&mut all, &unsure.identity, unsure.template.as_deref(), |own| own.recognised.push(entry));
+    }
+    for expansion in &done.expanded {
+        update(&mut all, &expansion.identity, expansion.origin.template(), |own| {
+            own.expanded.clone_from(&expansion.objects);
+            own.is_rewritten |= expansion.anew.is_some();
+        });
+    }
+    for object in &done.objects {
+        update(&mut all, &object.identity, object.origin.template(), |own| own.record(object, &words));
+    }
+    let (mut urgent, rest): (Vec<Section>, Vec<Section>) =
+        all.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
+    urgent.extend(rest);
+    urgent
+}
+
+/// Applies a change to the section of an object, and creates the section if there is none yet.
+fn update(all: &mut Vec<Section>, identity: &Identity, template: Option<&str>, change: impl FnOnce(&mut Section)) {
+    let object = one_line(&identity.to_string());
+    if let Some(known) = all.iter_mut().rfind(|section| section.object == object) {
+        return change(known);
+    }
+    let mut section = Section { object, template: template.map(one_line), ..Section::default() };
+    change(&mut section);
+    all.push(section);
+}
+
+impl Section {
+    fn record(&mut self, object: &Changed, words: &Text) {
+        self.changes.extend(object.changes.iter().map(|change| Change {
+            path: one_line(&change.path),
+            before: change.before.as_deref().map(|value| words.value(Some(value))),
+            after: change.after.as_deref().map(|value| words.value(Some(value))),
+            why: change.why.as_ref().map(|why| words.told(why)),
+            pass: change.pass,
+            effect: change.effect,
+        }));
+        self.added.extend(object.added.iter().map(|added| Addition {
+            object: one_line(&added.identity.to_string()),
+            pass: added.pass,
+            effect: added.effect,
+        }));
+        self.skipped.extend(left_alone(object).into_iter().map(|(why, passes)| Skipped {
+            why: words.told(why),
+            passes,
+            risks_loss: why.starts_with(LOSS),
+        }));
+        self.is_rewritten |= object.anew.is_some();
+    }
+}
