@@ -195,7 +195,7 @@ impl Picture {
             version: Some(cluster.version.to_string()),
             copies: Some(copies(cluster)),
             nodes: cluster.nodes.iter().map(node).collect(),
-            is_one_node: cluster.nodes.is_empty() && *cluster.brokers.anti_affinity == AntiAffinity::None,
+            is_one_node: cluster.nodes.is_empty() && fits_one_node(cluster),
             is_placed: true,
             rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
             groups: groups(cluster, &pods(Role::Broker)),
@@ -285,6 +285,12 @@ impl Copies {
             _ => said::COPIES.with(language, &[&count, &spare]),
         }
     }
+}
+
+/// Returns true if anti-affinity lets all brokers share a node, or if a standalone cluster has a single broker.
+fn fits_one_node(cluster: &Cluster) -> bool {
+    let is_single = *cluster.mode == Mode::Standalone && cluster.groups.len() == 1;
+    is_single || *cluster.brokers.anti_affinity == AntiAffinity::None
 }
 
 fn copies(cluster: &Cluster) -> Copies {
