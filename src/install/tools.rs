@@ -25,30 +25,28 @@ pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     ]
 }
 
-/// Helm 3 takes the path of a program as post-renderer.
+/// Helm 3 takes a program as post-renderer. The kubectl plugin is on the `PATH`, so it serves as that program.
 pub(super) fn helm3(release: &Release) -> Vec<Step> {
     let about = Said(
-        "Install the chart, or bring the release up to date while all its brokers are ready. `rmq` must be on the path; every later upgrade needs the post-renderer again",
-        "安装 chart，或在所有 Broker 就绪时更新已有的 release。`rmq` 须在 PATH 中；以后每次升级都需要带上 post-renderer",
+        "Install the chart, or upgrade the release while all its brokers are ready. Every upgrade needs the post-renderer. \
+         `cargo xtask install` provides `kubectl-rmq`; with the native build, write `rmq` instead",
+        "安装 chart，或在所有 Broker 就绪时升级 release。每次升级都需要 post-renderer。\
+         `kubectl-rmq` 由 `cargo xtask install` 安装；使用原生版本时请改为 `rmq`",
     );
-    let install = upgrade(release, "--post-renderer rmq --post-renderer-args post-render");
+    let install = upgrade(release, "--post-renderer kubectl-rmq --post-renderer-args post-render");
     vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 
 /// Helm 4 takes the name of an installed plugin as post-renderer.
 pub(super) fn helm4(release: &Release) -> Vec<Step> {
-    let plugin = Said("Install the plugin, once", "安装插件，仅需一次");
-    let chart = Said(
-        "Install the chart, or bring the release up to date while all its brokers are ready. Helm 4 hides what a post-renderer says: a failure is told in the report",
-        "安装 chart，或在所有 Broker 就绪时更新已有的 release。Helm 4 不显示 post-renderer 的输出：失败原因写在报告里",
-    );
-    let archive = concat!(
-        "helm plugin install ./rmq-post-renderer-",
-        env!("CARGO_PKG_VERSION"),
-        "-linux-amd64.tgz --verify=false"
+    let about = Said(
+        "Install the chart, or upgrade the release while all its brokers are ready. \
+         `cargo xtask install` provides the plugin `rmq-post-renderer`. Helm 4 hides its errors: read them in `report.txt`",
+        "安装 chart，或在所有 Broker 就绪时升级 release。\
+         插件 `rmq-post-renderer` 由 `cargo xtask install` 安装。Helm 4 不显示它的错误信息，请查看 `report.txt`",
     );
     let install = format!("RMQ_REPORT=report.txt {}", upgrade(release, "--post-renderer rmq-post-renderer"));
-    vec![step(Phase::Apply, plugin, &[], archive), step(Phase::Apply, chart, &[], install), test(release)]
+    vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 
 /// Argo CD runs no post-renderer: it is given the manifests.

@@ -36,7 +36,8 @@ function copyBySelection(text: string): boolean {
   const field = document.createElement("textarea");
   field.value = text;
   field.className = "visually-hidden";
-  document.body.append(field);
+  // Everything outside a modal dialog is inert and cannot be selected.
+  (document.querySelector("dialog[open]") ?? document.body).append(field);
   const active = document.activeElement;
   field.select();
   const done = document.execCommand("copy");

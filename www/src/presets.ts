@@ -16,7 +16,3 @@ export const PRESETS: readonly Preset[] = NAMES.map(([id, en, zh]) => ({
   names: { en, zh },
   text: FILES[`../../examples/${id}.yaml`] ?? "",
 }));
-
-export function preset(id: string): Preset | undefined {
-  return PRESETS.find((one) => one.id === id);
-}

@@ -1,6 +1,7 @@
-/** Changes of values that are made all at once. */
+/** Several edits of the values, applied as one undo step. */
 
-import type { Engine } from "../engine/engine";
+import { EngineError } from "../engine/engine";
+import type { Context } from "../page/context";
 
 /** A change of one value; without a value the key goes. */
 export interface Adjustment {
@@ -8,15 +9,30 @@ export interface Adjustment {
   value?: unknown;
 }
 
-/** Returns a text with these changes, made by the library as the form makes them. */
-export async function adjusted(engine: Engine, text: string, adjustments: readonly Adjustment[]): Promise<string> {
-  for (const { path, value } of adjustments.flatMap(singly)) {
-    const { changes = [] } = await engine.ask("edit", { text, path, ...(value === undefined ? {} : { value }) });
-    for (const change of [...changes].sort((a, b) => b.from - a.from)) {
-      text = text.slice(0, change.from) + change.insert + text.slice(change.to);
+/**
+ * Applies all adjustments or none, and keeps comments and layout.
+ *
+ * Returns null on success, else the reason. `plan` gets the parsed values, and the defaults that depend on their mode.
+ */
+export async function adjust({ engine, editor, t }: Context, plan: (tree: unknown, defaults: [string, unknown][]) => Adjustment[]): Promise<string | null> {
+  const before = editor.text;
+  let text = before;
+  try {
+    const { tree, defaults = [] } = await engine.ask("given", { text });
+    for (const adjustment of plan(tree ?? {}, defaults).flatMap(singly)) {
+      const { changes, diagnostics } = await engine.ask("edit", { text, ...adjustment });
+      if (changes === undefined) return t("adjustFailed", diagnostics[0]?.message ?? "");
+      for (const change of [...changes].sort((a, b) => b.from - a.from)) {
+        text = text.slice(0, change.from) + change.insert + text.slice(change.to);
+      }
     }
+  } catch (error) {
+    if (!(error instanceof EngineError)) throw error;
+    return t("adjustFailed", error.message);
   }
-  return text;
+  if (editor.text !== before) return t("adjustOvertaken");
+  editor.replace(text);
+  return null;
 }
 
 /** Returns a change for each single value in this one: they are written in their order. */

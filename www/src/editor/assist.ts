@@ -3,7 +3,7 @@
 import { autocompletion, type Completion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
 import type { Extension } from "@codemirror/state";
 import { hoverTooltip, type EditorView, type Tooltip } from "@codemirror/view";
-import { h } from "../dom";
+import { h, prose } from "../dom";
 import type { Engine } from "../engine/engine";
 import type { Hover } from "../engine/protocol";
 import type { Language } from "../state/state";
@@ -27,7 +27,7 @@ async function complete(engine: Engine, language: Language, context: CompletionC
       apply: item.insert,
       boost: -index / 1000,
       ...(item.detail === undefined ? {} : { detail: item.detail }),
-      ...(info === undefined || info === "" ? {} : { info }),
+      ...(info === undefined || info === "" ? {} : { info: () => h("span", {}, ...prose(info)) }),
     };
   });
   return { from: found.from ?? context.pos, to: found.to ?? context.pos, options, validFor: /^[\w.-]*$/ };
@@ -43,5 +43,5 @@ async function hover(engine: Engine, language: Language, view: EditorView, posit
 function tooltip(found: Hover, language: Language): HTMLElement {
   const facts = [found.type, found.default === undefined ? undefined : `= ${found.default}`].filter(Boolean).join("  ");
   return h("div", { class: "cm-hover" }, h("strong", {}, found.title), facts === "" ? null : `  ${facts}`, "\n",
-    language === "zh" && found.docZh !== "" ? found.docZh : found.doc);
+    ...prose(language === "zh" && found.docZh !== "" ? found.docZh : found.doc));
 }

@@ -175,6 +175,28 @@ export interface Linted {
   tool: "helm" | "kustomize" | null;
 }
 
+/** What a change does to a running cluster. */
+export type Effect = "none" | "rolling-restart" | "full-restart" | "immutable";
+
+/** What the post-render report says about one object. */
+export interface Section {
+  object: string;
+  template: string | null;
+  recognised: { role: string | null; container: string | null; because: string }[];
+  expanded: string[];
+  changes: { path: string; before: string | null; after: string | null; why: string | null; pass: string; effect: Effect }[];
+  added: { object: string; pass: string; effect: Effect }[];
+  skipped: { why: string; passes: string; risksLoss: boolean }[];
+  isRewritten: boolean;
+}
+
+export interface PostRendered {
+  output: string;
+  /** The text that `--report` writes. */
+  report: string;
+  sections: Section[];
+}
+
 /** How a map is drawn, and what is taken away on it. */
 interface Look {
   width: "wide" | "narrow";
@@ -204,7 +226,7 @@ export interface Calls {
   lint: [{ files: Text[]; language?: "en" | "zh" }, Result<Linted>];
   postRender: [
     { stream: Text; harden: boolean; namespace?: string; language: "en" | "zh" },
-    Result<{ output: string; report: string }>,
+    Result<PostRendered>,
   ];
   reasons: [{ cluster: Cluster; object: string }, Result<{ reasons: Reason[] }>];
   commands: [{ cluster: Cluster }, Result<{ ways: Way[] }>];

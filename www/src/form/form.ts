@@ -1,6 +1,6 @@
 /** The form: one control for each field of the table, over the text of the values. */
 
-import { fill, h, uniqueId } from "../dom";
+import { fill, h, prose, uniqueId } from "../dom";
 import { EngineError } from "../engine/engine";
 import type { Field, Finding } from "../engine/protocol";
 import { tell } from "../notes/note";
@@ -69,8 +69,8 @@ export class Form {
       const path = field.dataset["path"] ?? "";
       const finding = findings.find((one) => one.path === path && one.severity !== "info");
       field.classList.toggle("wrong", finding?.severity === "error");
-      const place = field.querySelector(":scope > .error");
-      if (place !== null) tell(this.#context, place, finding);
+      const place = field.querySelector<HTMLElement>(":scope > .error");
+      if (place !== null) tell(this.#context.language, place, finding);
       field.querySelector("input, select, textarea")?.setAttribute("aria-invalid", String(finding?.severity === "error"));
     }
   }
@@ -114,7 +114,7 @@ export class Form {
 
   #say(text: string | null): void {
     this.#notice.hidden = text === null;
-    this.#notice.textContent = text ?? "";
+    fill(this.#notice, ...prose(text ?? ""));
   }
 
   readonly #reveal = (path: Path): void => {

@@ -7,7 +7,10 @@ import type { Language } from "../state/state";
 import SHAPES from "../../../src/map/shapes.css?raw";
 
 /** A part of the map, by what stands on it. */
-export type Part = { kind: "from" | "pod" | "finding" | "node"; name: string; line: number | null };
+export type Part = { kind: "from" | "pod" | "finding" | "node"; name: string; findings: Mark[] };
+
+/** A finding behind a badge. Findings about values have no line on the map. */
+export type Mark = { code: string; line: number | null };
 
 /** What is drawn: the cluster of values, or that of manifests of anyone. */
 export type Subject = { cluster: Cluster; examples: boolean } | { files: Text[] };
@@ -34,9 +37,9 @@ svg[data-width="narrow"] { max-width: 400px; }
 .gone > text:not(.sign) { fill: var(--quiet); text-decoration: line-through; }
 .gone > .open { fill: var(--edge); }
 .rim { stroke: var(--panel); stroke-width: 2; paint-order: stroke; }
-/* Whoever is cut off for a moment is red for one. */
+/* Clients that only pause are amber for a moment. */
 .changed .back { animation: back 2s; }
-@keyframes back { from, to { --state: var(--bad); } }
+@keyframes back { from, to { --state: var(--care); } }
 @media (prefers-reduced-motion: reduce) { .changed .back { animation: none; } }
 .lost, .won { pointer-events: none; }
 [tabindex] { cursor: pointer; }
@@ -45,7 +48,8 @@ svg[data-width="narrow"] { max-width: 400px; }
 [tabindex]:focus-visible { outline: 2px solid var(--blue); outline-offset: 2px; }`);
 
 function partOf({ dataset }: SVGElement, kind: Part["kind"]): Part {
-  return { kind, name: dataset[kind] ?? "", line: dataset["line"] === undefined ? null : Number(dataset["line"]) };
+  const marks = (dataset["findings"] ?? dataset["finding"])?.split(" ").map((mark) => mark.split(":")) ?? [];
+  return { kind, name: dataset[kind] ?? "", findings: marks.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) })) };
 }
 
 export class Picture {

@@ -1,76 +1,126 @@
-/** The nodes of the reader in place of those of an example. */
+/** The form that replaces the example nodes in the values with the user's nodes. */
 
-import { button, h, prose, uniqueId } from "../dom";
-import type { Engine } from "../engine/engine";
+import { button, checkbox, fill, h, prose, uniqueId } from "../dom";
+import { adjust, type Adjustment } from "../editor/adjust";
+import { EngineError } from "../engine/engine";
+import type { MessageKey } from "../i18n/index";
 import type { Context } from "../page/context";
-import { adjusted, type Adjustment } from "../start/adjust";
 import type { State } from "../state/state";
+import { examplesIn, hasExamples, isExampleAddress, NODES_OPTION, type Node } from "./examples";
+import { select, type Reason, type Selection, type Wanted } from "./selection";
 
-/** The option in which the reader says that nodes which look like our examples are real. */
-const ID = "nodes";
+const REASONS: Record<Reason, MessageKey> = {
+  notReady: "nodesNotReady",
+  cordoned: "nodesCordoned",
+  windows: "nodesWindows",
+  noAddress: "nodesNoAddress",
+  controlPlane: "nodesControlPlane",
+  surplus: "nodesSurplus",
+};
 
-interface Node {
-  name: string;
-  address: string;
+/** The parts of the values that name nodes. */
+interface Values {
+  nodes?: Partial<Node>[] | null;
+  proxy?: { address?: unknown } | null;
 }
 
-/** Returns what values have of the nodes of our examples: their addresses, or where there are none, the first name. */
-export function examplesIn(values: string): string {
-  const addresses = /\baddress: /.test(values);
-  return values.match(addresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1$/m)?.join() ?? "";
-}
-
-/** Returns true while the cluster stands on nodes that are not there. */
-export function hasExamples({ mode, values, options }: State): boolean {
-  return mode === "cluster" && !["", options[ID]?.["own"]].includes(examplesIn(values));
-}
-
-/** Asks for the output of kubectl, and writes what it tells into the values. */
 export class NodesForm {
-  readonly element: HTMLElement;
+  readonly element = h("section", { class: "todo", hidden: true });
+  readonly #context: Context;
   readonly #field: HTMLTextAreaElement;
+  readonly #controls: HTMLElement;
+  readonly #controlPlane: HTMLElement;
+  readonly #outcome = h("div", { class: "selection", role: "status" });
+  #allowsControlPlane = false;
+  /** The values that this form has written. The selection stays visible until they change. */
+  #applied: string | null = null;
 
   constructor(context: Context) {
-    const { t, store, engine, editor } = context;
+    this.#context = context;
+    const { t } = context;
     const id = uniqueId("nodes");
-    const refusal = h("p", { class: "bad", role: "alert", hidden: true }, t("nodesNone"));
-    const own = () => store.setOption(ID, "own", examplesIn(editor.text));
-    const take = async () => {
-      const [nodes, before] = [nodesFrom(this.#field.value), editor.text];
-      refusal.hidden = nodes.length > 0 || this.#field.value.trim() === "";
-      if (nodes.length === 0) return;
-      const text = await withNodes(engine, before, nodes);
-      if (editor.text !== before) return;
-      editor.replace(text);
-      own();
-    };
-    this.#field = h("textarea", { id, rows: 2, wrap: "off", spellcheck: "false", placeholder: "NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP", on: { input: () => void take() } });
-    this.element = h("section", { class: "todo", hidden: true },
-      h("label", { for: id }, ...prose(t("nodesPaste"))), this.#field, refusal, button(t("nodesOwn"), own, { class: "link" }));
+    this.#field = h("textarea", {
+      id, rows: 2, wrap: "off", spellcheck: "false", placeholder: "NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP", on: { input: () => void this.#preview() },
+    });
+    this.#controlPlane = checkbox(t("nodesAllowControlPlane"), false, (isAllowed) => {
+      this.#allowsControlPlane = isAllowed;
+      void this.#preview();
+    });
+    this.#controlPlane.hidden = true;
+    this.#controls = h("div", {}, h("label", { for: id }, ...prose(t("nodesPaste"))), this.#field,
+      h("div", { class: "actions" }, button(t("nodesOwn"), () => void this.#apply()), this.#controlPlane));
+    this.element.append(this.#controls, this.#outcome);
   }
 
   show(state: State): void {
-    this.element.hidden = !hasExamples(state);
-    if (this.element.hidden) this.#field.value = "";
+    const isDone = !hasExamples(state);
+    if (this.#applied !== null && this.#applied !== state.values) {
+      this.#applied = null;
+      fill(this.#outcome);
+    }
+    this.#controls.hidden = isDone;
+    this.element.hidden = isDone && this.#applied === null;
+    this.element.classList.toggle("done", isDone);
+  }
+
+  /** Shows which nodes would be used. Returns them if there are enough. */
+  async #preview(): Promise<Node[] | null> {
+    const { engine, editor, t } = this.#context;
+    let wanted: Wanted;
+    try {
+      const { tree } = await engine.ask("given", { text: editor.text });
+      wanted = { ...needsOf((tree ?? {}) as Values), allowsControlPlane: this.#allowsControlPlane };
+    } catch (error) {
+      // The page reports a missing module.
+      if (error instanceof EngineError) return null;
+      throw error;
+    }
+    const selection = select(this.#field.value, wanted);
+    const { used, leftOut } = selection;
+    const isEnough = used.length === wanted.count;
+    this.#controlPlane.hidden = !this.#allowsControlPlane && (isEnough || leftOut.every(({ reason }) => reason !== "controlPlane"));
+    const fault = used.length + leftOut.length === 0 ? t("nodesNone") : isEnough ? null : t("nodesTooFew", wanted.count, used.length);
+    fill(this.#outcome, fault !== null && h("p", { class: "bad" }, ...prose(fault)), ...this.#describe(selection));
+    return isEnough ? used : null;
+  }
+
+  #describe({ used, leftOut }: Selection): HTMLElement[] {
+    const { t } = this.#context;
+    const names = (nodes: readonly { name: string }[]) => nodes.map(({ name }) => name).join(t("comma"));
+    const controlPlane = used.filter(({ isControlPlane }) => isControlPlane);
+    const lines = used.length === 0 ? [] : [t("nodesUsed", names(used))];
+    for (const [reason, key] of Object.entries(REASONS)) {
+      const nodes = leftOut.filter((node) => node.reason === reason);
+      if (nodes.length > 0) lines.push(t("nodesLeftOut", names(nodes), t(key)));
+    }
+    if (controlPlane.length > 0) lines.push(t("nodesTainted", names(controlPlane)));
+    return lines.map((line) => h("p", {}, ...prose(line)));
+  }
+
+  async #apply(): Promise<void> {
+    const { editor, store } = this.#context;
+    const nodes = await this.#preview();
+    if (nodes === null) return this.#field.focus();
+    const failure = await adjust(this.#context, (tree) => replacements(tree as Values, nodes));
+    if (failure !== null) return fill(this.#outcome, h("p", { class: "bad" }, ...prose(failure)));
+    this.#applied = editor.text;
+    // The real nodes can have the same names or addresses as the examples.
+    store.setOption(NODES_OPTION, "own", examplesIn(editor.text));
   }
 }
 
-/** Reads what `kubectl get nodes -o wide` prints; nodes that take no Pods, or only run the control plane, come last. */
-function nodesFrom(text: string): Node[] {
-  const rows = text.split("\n").map((line) => line.trim().split(/\s+/));
-  const found = rows.flatMap(([name = "", status = "", roles = "", , , address = ""]) =>
-    /^\d+(\.\d+){3}$/.test(address) && status.includes("Ready") ? [{ name, address, rank: status !== "Ready" ? 2 : Number(/control-plane|master/.test(roles)) }] : []);
-  return found.sort((a, b) => a.rank - b.rank).map(({ name, address }) => ({ name, address }));
+function needsOf({ nodes, proxy }: Values): Omit<Wanted, "allowsControlPlane"> {
+  const listed = Array.isArray(nodes) ? nodes : [];
+  return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
 }
 
-/** Returns values with these nodes in place of theirs: as many as they had, and with addresses if they had any. */
-async function withNodes(engine: Engine, text: string, nodes: readonly Node[]): Promise<string> {
-  const { tree } = await engine.ask("given", { text });
-  const old = (tree as { nodes?: Partial<Node>[] } | null)?.nodes ?? [];
-  const changes = old.map(({ address }, index): Adjustment => {
-    const node = nodes[index];
-    return { path: ["nodes", index], value: address === undefined && node !== undefined ? { name: node.name } : node };
+/** Replaces every listed node and an example proxy address. A node gets an address only if it had one. */
+function replacements({ nodes: old, proxy }: Values, nodes: readonly Node[]): Adjustment[] {
+  return nodes.flatMap(({ name, address }, index) => {
+    const listed = old?.[index];
+    return [
+      ...(listed == null ? [] : [{ path: ["nodes", index], value: listed.address === undefined ? { name } : { name, address } }]),
+      ...(index === 0 && isExampleAddress(proxy?.address) ? [{ path: ["proxy", "address"], value: address }] : []),
+    ];
   });
-  // From the last one on: those that go must not move the others.
-  return adjusted(engine, text, changes.reverse());
 }

@@ -2,8 +2,10 @@
 
 import { setDiagnostics, type Diagnostic } from "@codemirror/lint";
 import type { EditorView } from "@codemirror/view";
+import { h } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { show, type Block } from "./blocks";
+import { tell } from "./note";
 
 /** Marks the findings that have a place in this file; the text must be the one in which they were found. */
 export function mark(view: EditorView, findings: readonly Finding[], file: string, make: (finding: Finding) => HTMLElement): void {
@@ -12,7 +14,12 @@ export function mark(view: EditorView, findings: readonly Finding[], file: strin
   const marks = here.flatMap((finding): Diagnostic[] => {
     if (finding.from === undefined || finding.to === undefined) return [];
     const from = Math.min(finding.from, length);
-    return [{ from, to: Math.min(Math.max(finding.to, from), length), severity: finding.severity, message: finding.message }];
+    const renderMessage = () => {
+      const text = h("span", {});
+      tell(document.documentElement.lang === "zh" ? "zh" : "en", text, finding);
+      return text;
+    };
+    return [{ from, to: Math.min(Math.max(finding.to, from), length), severity: finding.severity, message: finding.message, renderMessage }];
   });
   view.dispatch(setDiagnostics(view.state, marks));
   show(view, here.map((finding): Block => ({

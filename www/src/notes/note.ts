@@ -4,6 +4,7 @@ import { button, fill, h, icon, prose } from "../dom";
 import type { Finding } from "../engine/protocol";
 import type { Context } from "../page/context";
 import { hasPage, open } from "../rules/dialog";
+import type { Language } from "../state/state";
 
 /** Returns the note of a finding; `mend` sets what it tells to set. */
 export function note(context: Context, finding: Finding, mend?: () => void): HTMLElement {
@@ -17,12 +18,21 @@ export function note(context: Context, finding: Finding, mend?: () => void): HTM
     h("div", { class: "do" }, finding.edit !== undefined && mend !== undefined ? button(t("setIt"), mend) : null, why, h("span", { class: "quiet" }, finding.code)));
 }
 
-/** Makes the message of a finding the text of an element, in the language of the reader. */
-export function tell({ language }: Context, place: Element, finding: Finding | undefined): void {
-  const english = finding?.message ?? "";
-  place.textContent = english;
+/** Fills an element with the message of a finding, in the user's language. */
+export function tell(language: Language, place: HTMLElement, finding: Finding | undefined): void {
+  fill(place, ...prose(finding?.message ?? ""));
+  const english = place.textContent;
   if (language !== "zh" || finding === undefined) return;
-  import("./chinese").then(({ inChinese }) => place.textContent === english && (place.textContent = inChinese(english, finding)), () => undefined);
+  import("./chinese").then(({ inChinese }) => place.textContent === english && fill(place, ...prose(inChinese(finding.message, finding))), () => undefined);
+}
+
+/** Fills an SVG title with one line for each finding. A title cannot hold markup, so backticks are dropped. */
+export function tooltip(language: Language, title: Element, findings: readonly Finding[]): void {
+  const write = (how: (text: string, finding: Finding) => string) => {
+    title.textContent = findings.map((finding) => `${finding.code}: ${how(finding.message, finding)}`).join("\n").replaceAll("`", "");
+  };
+  write(sentence);
+  if (language === "zh") import("./chinese").then(({ inChinese }) => write(inChinese), () => undefined);
 }
 
 /** What is wrong and what to do, then the reasons. */

@@ -21,7 +21,8 @@ export async function modeFor(engine: Engine, text: string): Promise<Mode> {
     if (error === undefined) return "cluster";
     // `lint` knows config files and values of other charts, and finds the same error only in values of ours.
     const { diagnostics } = await engine.ask("lint", { files });
-    return diagnostics.some(({ code, message }) => code === error.code && message === error.message) ? "cluster" : "post-render";
+    const isShared = diagnostics.some(({ code, message }) => code === error.code && message === error.message);
+    return isShared && error.name !== "other-format" ? "cluster" : "post-render";
   } catch (error) {
     // The page says why there is no module.
     if (!(error instanceof EngineError)) throw error;

@@ -12,12 +12,12 @@ export class Opener {
   /** What is said about a file that was not read. */
   readonly refusal = h("p", { class: "notice", role: "alert", hidden: true });
   readonly #context: Context;
-  readonly #take: (text: string) => void;
+  readonly #take: (text: string, file: string) => void;
 
-  constructor(context: Context, several: boolean, take: (text: string) => void) {
+  constructor(context: Context, take: (text: string, file: string) => void) {
     this.#context = context;
     this.#take = take;
-    const input = h("input", { type: "file", hidden: true, multiple: several, accept: ".yaml,.yml,.json,.txt,.conf,.properties", on: { change: () => void this.read(input.files) } });
+    const input = h("input", { type: "file", hidden: true, multiple: true, accept: ".yaml,.yml,.json,.txt,.conf,.properties", on: { change: () => void this.read(input.files) } });
     const choose = () => {
       // The same file is another one after it was mended.
       input.value = "";
@@ -49,7 +49,7 @@ export class Opener {
       texts.push(text);
     }
     this.refusal.hidden = true;
-    if (texts.length > 0) this.#take(texts.join("\n---\n"));
+    if (texts.length > 0) this.#take(texts.join("\n---\n"), all.map(({ name }) => name).join(", "));
   }
 
   /** Returns null for a file that is refused, and says why. */

@@ -7,17 +7,17 @@ import { Engine } from "../engine/engine";
 import { languageOf, translator } from "../i18n/index";
 import { StreamPane } from "../post-render/stream";
 import { NOTES } from "../notes/sheet";
-import { preset } from "../presets";
+import { opening } from "../start/opening";
 import { FIRST_ANSWERS } from "../start/questions";
 import { Start } from "../start/start";
 import { savePreferences } from "../state/storage";
-import { INITIAL, type Mode, type Preferences, type State } from "../state/state";
+import { INITIAL, type Baseline, type Mode, type Preferences, type State } from "../state/state";
 import type { Session } from "../state/session";
 import type { Store } from "../state/store";
 import { VALUES_TAB, type Context } from "./context";
 import { grip } from "./grip";
 import { MANIFESTS, modeFor } from "./kind";
-import { PreviewSource } from "./preview";
+import { isOther, PreviewSource } from "./preview";
 import { ResultPane } from "./result";
 import { notice } from "./notice";
 import { top } from "./top";
@@ -36,7 +36,7 @@ export class Page {
   readonly #editor: Editor;
   readonly #streamEditor: Editor;
   readonly #notice = h("div", {});
-  /** They outlive the first screen: whoever comes back finds them as they were. */
+  /** Kept here, so that the questions show the same answers when the user returns to them. */
   readonly #answers = { ...FIRST_ANSWERS };
   #preferences: Preferences;
   #values: ValuesPane | null = null;
@@ -46,7 +46,7 @@ export class Page {
   #main = h("main", {});
 
   constructor(root: HTMLElement, session: Session, preferences: Preferences) {
-    const { store, isNew } = session;
+    const { store } = session;
     this.#root = root;
     this.#session = session;
     this.#store = store;
@@ -54,13 +54,17 @@ export class Page {
     this.#source = new PreviewSource(this.#engine, store, () => languageOf(this.#preferences));
     const manifests = pastedOver((text) => {
       const areManifests = MANIFESTS.test(text);
-      if (areManifests) this.#put(text, "post-render");
+      if (areManifests) this.#put(text, "post-render", { origin: "paste" });
       return areManifests;
     });
     this.#editor = new Editor(store.state.values, (values) => this.#typed({ values }), [assist(this.#engine, () => languageOf(this.#preferences)), manifests]);
     this.#streamEditor = new Editor(store.state.stream, (stream) => this.#typed({ stream }));
-    this.#source.onPending(() => this.#result?.pending());
+    this.#source.onPending(() => {
+      this.#input.dataset["state"] = "pending";
+      this.#result?.pending();
+    });
     this.#source.onPreview((preview) => {
+      this.#input.dataset["state"] = "fresh";
       this.#values?.show(preview);
       this.#stream?.show(preview);
       void this.#result?.show(preview);
@@ -73,8 +77,8 @@ export class Page {
       else if (state === CLUSTER) this.#lay();
     });
     this.#lookAs();
-    if (isNew) this.#ask();
-    else this.#lay();
+    history.replaceState(CLUSTER, "");
+    this.#lay();
   }
 
   /** Lays the page out in the language of the reader. */
@@ -82,9 +86,14 @@ export class Page {
     const { state } = this.#store;
     const context = this.#context();
     this.#result?.destroy();
-    const take = (text: string) => void modeFor(this.#engine, text).then((mode) => this.#put(text, mode));
-    this.#values = new ValuesPane(context, { askQuestions: () => this.#ask(), take, startOver: () => this.#startOver(context) });
-    this.#stream = new StreamPane(context, take);
+    const load = (text: string, file?: string) => void this.#load(text, file);
+    const loadExample = (text: string) => this.#put(text, "cluster", { origin: "example" });
+    const askQuestions = () => {
+      history.pushState(QUESTIONS, "");
+      this.#ask();
+    };
+    this.#values = new ValuesPane(context, { askQuestions, load, loadExample, startOver: () => this.#startOver(context) });
+    this.#stream = new StreamPane(context, load);
     this.#result = new ResultPane(context, this.#source);
     fill(this.#input, state.mode === "cluster" ? this.#values.element : this.#stream.element);
     this.#main = context.isCard
@@ -103,35 +112,47 @@ export class Page {
     this.#values = null;
     this.#stream = null;
     this.#result = null;
-    const start = new Start(context, this.#answers, (text, mode) => {
-      this.#put(text, mode);
+    const done = (values: string) => {
+      this.#put(values, "cluster", { origin: "questions" });
       this.#store.update({ tab: INITIAL.tab });
       this.#leave();
-    });
+    };
+    const start = new Start(context, this.#answers, { done, cancel: () => this.#leave() });
     fill(this.#root, this.#top(context, false), this.#notice, h("main", { class: "start" }, start.element));
+    start.element.focus();
     this.#tell();
   }
 
-  /** Leaves the first screen; the way back leads there, not to another site. */
+  /** Leaves the questions. The browser's Back button returns to them. */
   #leave(): void {
-    history.replaceState(QUESTIONS, "");
     history.pushState(CLUSTER, "");
     this.#lay();
     // What had the focus is gone.
     this.#result?.element.focus();
   }
 
-  #put(text: string, mode: Mode): void {
-    (mode === "cluster" ? this.#editor : this.#streamEditor).replace(text);
-    this.#store.update({ mode });
+  /** Loads a pasted text or a file, in the mode that fits its content. */
+  async #load(text: string, file: string | undefined): Promise<void> {
+    this.#result?.pending();
+    const mode = await modeFor(this.#engine, text);
+    const before = this.#store.state;
+    this.#put(text, mode, file === undefined ? { origin: "paste" } : { origin: "file", file });
+    // Loading the same text again starts no new preview.
+    if (!isOther(before, this.#store.state)) this.#result?.again();
+  }
+
+  /** Replaces the text of a mode. Values also become the baseline. */
+  #put(text: string, mode: Mode, source: Omit<Baseline, "text">): void {
+    const editor = mode === "cluster" ? this.#editor : this.#streamEditor;
+    editor.replace(text);
+    this.#store.update(mode === "cluster" ? { mode, baseline: { ...source, text: editor.text } } : { mode });
   }
 
   /** Opens a mode; without manifests, one begins with the place for them. */
   #enter(mode: Mode): void {
-    const { stream, values } = this.#store.state;
-    const isEmpty = (mode === "cluster" ? values : stream).trim() === "";
-    this.#store.update({ mode, ...(isEmpty && mode === "post-render" ? { tab: VALUES_TAB } : {}) });
-    if (this.#values === null && !(isEmpty && mode === "cluster")) this.#leave();
+    const isEmpty = mode === "post-render" && this.#store.state.stream.trim() === "";
+    this.#store.update({ mode, ...(isEmpty ? { tab: VALUES_TAB } : {}) });
+    if (this.#values === null) this.#leave();
   }
 
   #context(): Context {
@@ -154,14 +175,22 @@ export class Page {
 
   #startOver(context: Context): void {
     if (!confirm(context.t("startOverSure"))) return;
-    this.#store.update({ ...INITIAL });
-    this.#editor.reset(preset("minimal")?.text ?? "");
+    const state = opening(context.language);
+    this.#editor.reset(state.values);
     this.#streamEditor.reset("");
+    this.#store.update(state);
     this.#session.dropLink();
-    this.#ask();
+    this.#lay();
   }
 
   #prefer(preferences: Preferences): void {
+    const { values, baseline } = this.#store.state;
+    // The comments of the untouched opening example follow the language.
+    if (values === baseline.text && values === opening(languageOf(this.#preferences)).values) {
+      const translated = opening(languageOf(preferences));
+      this.#editor.reset(translated.values);
+      this.#store.update({ values: translated.values, baseline: translated.baseline });
+    }
     this.#preferences = preferences;
     savePreferences(preferences);
     this.#lookAs();
@@ -188,7 +217,7 @@ export class Page {
     }
     this.#main.dataset["tab"] = state.tab;
     if (state.mode !== before.mode || state.tab !== before.tab) void this.#result?.open();
-    else if (state.options !== before.options) this.#result?.again();
+    else if (state.options !== before.options || state.baseline !== before.baseline) this.#result?.again();
     // Whether nodes are examples is said below the values, too.
     if (state.options["nodes"] !== before.options["nodes"]) void this.#source.refresh();
   }

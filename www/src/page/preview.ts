@@ -1,7 +1,7 @@
 /** The result of the state as it is: asked for at every change, and never that of an older one. */
 
 import { EngineError, type Engine } from "../engine/engine";
-import type { Finding, Linted, Rendered } from "../engine/protocol";
+import type { Finding, Linted, PostRendered, Rendered } from "../engine/protocol";
 import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
 import type { MessageKey } from "../i18n/index";
@@ -11,7 +11,14 @@ import { hasObjects } from "./kind";
 
 export type Result =
   | { kind: "manifests"; output: string; objects: Rendered[] }
-  | { kind: "stream"; before: string; linted: Partial<Linted>; changed: { output: string; report: string } | null };
+  | {
+    kind: "stream";
+    before: string;
+    linted: Partial<Linted>;
+    changed: PostRendered | null;
+    /** What post-rendering reports in addition to `rmq lint`. Only its own tabs show this. */
+    messages: Finding[];
+  };
 
 export interface Preview {
   /** The state that it is of. */
@@ -85,9 +92,10 @@ export class PreviewSource {
       this.engine.ask("lint", { files: [{ name: STREAM, text: state.stream }], language: this.language() }, "lint"),
       hasObjects(state.stream) ? this.engine.ask("postRender", request, "preview") : null,
     ]);
-    const findings = [...lint.diagnostics, ...further(done?.diagnostics ?? [], lint.diagnostics)];
-    const changed = done?.output === undefined || done.report === undefined ? null : { output: done.output, report: done.report };
-    return { state, findings, crash: null, result: { kind: "stream", before: state.stream, linted: lint, changed } };
+    const { output, report = "", sections = [], diagnostics = [] } = done ?? {};
+    const changed = output === undefined ? null : { output, report, sections };
+    const messages = further(diagnostics, lint.diagnostics);
+    return { state, findings: lint.diagnostics, crash: null, result: { kind: "stream", before: state.stream, linted: lint, changed, messages } };
   }
 }
 
@@ -98,7 +106,7 @@ export function failure({ reason }: EngineError): MessageKey | null {
 }
 
 /** Returns whether two states have different results. */
-function isOther(a: State, b: State): boolean {
+export function isOther(a: State, b: State): boolean {
   const names = ["mode", "values", "name", "namespace", "stream", "harden"] as const;
   return names.some((name) => a[name] !== b[name]);
 }

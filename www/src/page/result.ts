@@ -33,7 +33,7 @@ export class ResultPane {
     this.#list.setAttribute("aria-label", context.t("result"));
     this.#list.addEventListener("keydown", (event) => this.#move(event));
     this.element = h("section", { class: "pane result", id: "result", "aria-label": context.t("result"), tabindex: -1 },
-      h("div", { class: "bar" }, this.#list), this.#banner, this.#panel);
+      h("div", { class: "bar" }, this.#list), h("p", { class: "working", "aria-hidden": "true" }, context.t("working")), this.#banner, this.#panel);
     this.#offer();
   }
 
@@ -61,7 +61,8 @@ export class ResultPane {
     const tab = this.#current;
     this.#count(preview);
     if (preview.result === null) {
-      this.#mark(this.#hasResult && this.#shown === tab ? "stale" : "none", preview);
+      const isCleared = preview.crash === null && preview.findings.length === 0;
+      this.#mark(this.#hasResult && this.#shown === tab && !isCleared ? "stale" : "none", preview);
       return;
     }
     const view = this.#view(tab);
@@ -117,13 +118,16 @@ export class ResultPane {
   }
 
   #mark(freshness: Freshness, preview: Preview | null = null): void {
+    this.element.dataset["state"] = freshness;
     this.#panel.dataset["state"] = freshness;
     this.#panel.setAttribute("aria-busy", String(freshness === "pending"));
     if (freshness === "pending") return;
     this.#banner.hidden = freshness === "fresh";
-    if (preview !== null) fill(this.#banner, ...this.#why(freshness, preview));
+    if (preview !== null) fill(this.#banner, freshness === "stale" && h("strong", { class: "tag" }, this.#context.t("staleTag")), ...this.#why(freshness, preview));
     this.#banner.classList.toggle("calm", preview?.findings.length === 0 && preview.crash === null);
-    if (freshness === "none") fill(this.#panel);
+    if (freshness !== "none") return;
+    this.#hasResult = false;
+    fill(this.#panel);
   }
 
   /** Says why there is no result, or only an old one, with a way to the line that stops it. */

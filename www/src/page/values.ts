@@ -4,19 +4,18 @@ import { button, fill, h, icon, iconButton, toggle } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { download } from "../files";
 import { Form } from "../form/form";
+import type { MessageKey } from "../i18n/index";
+import { hasExampleDomain, hasExamples } from "../nodes/examples";
 import { note } from "../notes/note";
 import { PRESETS } from "../presets";
-import type { View } from "../state/state";
-import { hasExamples } from "../tabs/nodes";
+import { box, type Starts } from "../start/box";
+import type { State, View } from "../state/state";
 import { VALUES, type Context } from "./context";
-import { Opener } from "./open";
 import type { Preview } from "./preview";
 import { Strip } from "./strip";
 
-export interface FileActions {
-  askQuestions(): void;
-  /** A file was opened. */
-  take(text: string): void;
+export interface FileActions extends Starts {
+  loadExample(text: string): void;
   startOver(): void;
 }
 
@@ -41,15 +40,14 @@ export class ValuesPane {
     this.#undo = iconButton(t("undo"), "undo", () => editor.undo());
     this.#redo = iconButton(t("redo"), "redo", () => editor.redo());
     editor.label(t("yamlLabel"), t("yamlKeys"));
-    const opener = new Opener(context, false, actions.take);
     const views = [{ value: "yaml", label: t("viewYaml") }, { value: "form", label: t("viewForm") }];
     const view = toggle(t("view"), views, store.state.view, (chosen) => store.update({ view: chosen as View }));
     store.subscribe((state) => {
       for (const one of view.querySelectorAll<HTMLElement>("button")) one.setAttribute("aria-pressed", String(one.dataset["value"] === state.view));
     });
-    const bar = h("div", { class: "bar" }, view, this.#menu(opener, actions), h("span", { class: "right" }, this.#undo, this.#redo));
-    this.element = h("section", { class: "pane values", "aria-label": t("values") }, bar, opener.refusal, this.#body, this.#strip.element);
-    opener.dropOn(this.element);
+    const bar = h("div", { class: "bar" }, view, this.#menu(actions), h("span", { class: "right" }, this.#undo, this.#redo));
+    this.element = h("section", { class: "pane values", "aria-label": t("values") }, bar, this.#body, this.#strip.element);
+    this.element.append(box(context, this.element, actions));
     this.layOut();
   }
 
@@ -70,7 +68,7 @@ export class ValuesPane {
   show(preview: Preview): void {
     const { editor } = this.#context;
     if (preview.state.mode !== "cluster") return;
-    this.#strip.show(preview.findings, hasExamples(preview.state) ? "nodesFirst" : null);
+    this.#strip.show(preview.findings, doubtOf(preview.state));
     this.#form.mark(preview.findings);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
@@ -84,7 +82,7 @@ export class ValuesPane {
     if (edit !== undefined) this.#form.set(edit.field.split("."), edit.value);
   }
 
-  #menu(opener: Opener, actions: FileActions): HTMLElement {
+  #menu(actions: FileActions): HTMLElement {
     const { t, editor, language } = this.#context;
     const list = h("div", { class: "list" });
     const menu = h("details", { class: "menu" }, h("summary", {}, VALUES, icon("open")), list);
@@ -95,9 +93,8 @@ export class ValuesPane {
       };
       return button(label, close, { class: "plain", ...attributes });
     };
-    const examples = PRESETS.map(({ id, names, text }) => item(names[language], () => editor.replace(text), { "data-example": id, title: id }));
+    const examples = PRESETS.map(({ id, names, text }) => item(names[language], () => actions.loadExample(text), { "data-example": id, title: id }));
     list.append(
-      item(t("questions"), actions.askQuestions), opener.element,
       item(t("downloadValues"), () => download(VALUES, editor.text)),
       h("h2", {}, t("examples")), ...examples,
       h("hr", {}), item(t("startOver"), actions.startOver));
@@ -111,4 +108,10 @@ export class ValuesPane {
     });
     return menu;
   }
+}
+
+/** Returns why values without findings are not ready to apply. */
+function doubtOf(state: State): MessageKey | null {
+  if (hasExamples(state)) return "nodesFirst";
+  return hasExampleDomain(state) ? "domainFirst" : null;
 }

@@ -12,12 +12,12 @@ export class StreamPane {
   readonly #context: Context;
   readonly #strip: Strip;
 
-  constructor(context: Context, take: (text: string) => void) {
+  constructor(context: Context, load: (text: string, file: string) => void) {
     this.#context = context;
     const { t, store, streamEditor } = context;
     this.#strip = new Strip(context, streamEditor);
     streamEditor.label(t("streamLabel"), t("yamlKeys"));
-    const opener = new Opener(context, true, take);
+    const opener = new Opener(context, load);
     const harden = checkbox(t("harden"), store.state.harden, (on) => store.update({ harden: on }));
     this.element = h("section", { class: "pane values", "aria-label": t("stream") },
       h("div", { class: "bar" }, opener.element, harden), opener.refusal, h("p", { class: "quiet hint" }, ...prose(t("streamHint"))),
@@ -27,7 +27,8 @@ export class StreamPane {
 
   show(preview: Preview): void {
     if (preview.state.mode !== "post-render") return;
-    this.#strip.show(preview.findings, preview.result?.kind === "stream" && preview.result.linted.seen !== 0 ? null : "nothingChecked");
+    const { seen = 0, unseen = [] } = preview.result?.kind === "stream" ? preview.result.linted : {};
+    this.#strip.show(preview.findings, seen === 0 ? "nothingChecked" : unseen.length > 0 ? "partlyChecked" : null);
     this.#context.streamEditor.mark(preview.findings, STREAM, (finding) => note(this.#context, finding));
   }
 }

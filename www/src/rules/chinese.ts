@@ -1,5 +1,3 @@
 /** The pages of the manual in Chinese: a part of its own, loaded when somebody asks. */
 
-export { default as RELEASES } from "../../../docs/zh/releases.md?raw";
-
 export const PAGES = import.meta.glob<string>("../../../docs/zh/rules/RMQ*.md", { query: "?raw", import: "default", eager: true });

@@ -1,5 +1,3 @@
 /** The pages of the manual in English: a part of its own, loaded when somebody asks. */
 
-export { default as RELEASES } from "../../../docs/releases.md?raw";
-
 export const PAGES = import.meta.glob<string>("../../../docs/rules/RMQ*.md", { query: "?raw", import: "default", eager: true });

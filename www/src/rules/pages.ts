@@ -9,12 +9,6 @@ export function hasPage(code: string): boolean {
   return /^RMQ[2-9]\d\d$/.test(code);
 }
 
-/** Returns the first part of the page on releases, with its table as a list. */
-export async function releases(language: Language): Promise<string> {
-  const [first = ""] = (await LANGUAGES[language]()).RELEASES.split("\n## ");
-  return first.replace(/^\|.*\n\|[-|]+\n/m, "").replaceAll(/^\| (.*?) \| (.*) \|$/gm, "- $1: $2");
-}
-
 /** Returns the page of a rule as Markdown. */
 export async function pageOf(code: string, language: Language): Promise<string> {
   const { PAGES } = await LANGUAGES[language]();

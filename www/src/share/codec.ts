@@ -13,8 +13,9 @@ export const LONGEST_LINK = 30_000;
 /** A small fragment must not unpack into a text that no browser holds. */
 const LARGEST_STATE = 32 << 20;
 
+/** The baseline is left out: it can hold passwords that the values no longer have. */
 export function fragmentOf(state: State, target: Target): string {
-  const packed = deflateSync(strToU8(JSON.stringify(state)), { level: 9 });
+  const packed = deflateSync(strToU8(JSON.stringify({ ...state, baseline: undefined })), { level: 9 });
   const text = Array.from(packed, (byte) => String.fromCharCode(byte)).join("");
   return PREFIXES[target] + btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
@@ -35,7 +36,7 @@ export function stateOf(fragment: string): State | null {
     const text = atob(fragment.slice(fragment.indexOf("=") + 1).replaceAll("-", "+").replaceAll("_", "/"));
     const packed = Uint8Array.from(text, (character) => character.charCodeAt(0));
     const state = inflateSync(packed, { out: new Uint8Array(Math.min(LARGEST_STATE, packed.length * 1100)) });
-    return stateFrom(JSON.parse(strFromU8(state)));
+    return stateFrom(JSON.parse(strFromU8(state)), "link");
   } catch {
     return null;
   }

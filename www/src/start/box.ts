@@ -1,26 +1,37 @@
-/** The one place for whatever the reader has: it is typed, pasted, dropped or opened. */
+/** The paste box below the values. It loads values, manifests or a config file that the user already has. */
 
 import { button, h, prose, uniqueId } from "../dom";
 import type { Context } from "../page/context";
 import { Opener } from "../page/open";
 
-/** Returns the box; `screen` takes dropped files for it. */
-export function box(context: Context, screen: HTMLElement, take: (text: string) => void): HTMLElement {
+export interface Starts {
+  askQuestions(): void;
+  /** Loads a text; `file` is absent if it was pasted or typed. */
+  load(text: string, file?: string): void;
+}
+
+/** Returns the box. Files that are dropped on `pane` are loaded too. */
+export function box(context: Context, pane: HTMLElement, { askQuestions, load }: Starts): HTMLElement {
   const { t } = context;
   const id = uniqueId("box");
-  const opener = new Opener(context, true, take);
-  opener.dropOn(screen);
-  const go = button(t("boxGo"), () => take(field.value), { hidden: true });
+  const opener = new Opener(context, load);
+  opener.dropOn(pane);
+  const submit = () => {
+    load(field.value);
+    field.value = "";
+    go.hidden = true;
+  };
+  const go = button(t("boxGo"), submit, { hidden: true });
   const paste = (event: ClipboardEvent) => {
     const text = event.clipboardData?.getData("text/plain") ?? "";
-    // Who has begun to type is not done yet.
+    // After typing, a paste is only part of the text.
     if (field.value !== "" || text.trim() === "") return;
     event.preventDefault();
-    take(text);
+    load(text);
   };
   const input = () => (go.hidden = field.value.trim() === "");
-  const field: HTMLTextAreaElement = h("textarea", { id, rows: 2, spellcheck: "false", autocapitalize: "off", placeholder: t("boxHint"), on: { paste, input } });
-  return h("section", { class: "box" },
-    h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...prose(t("boxTakes"))),
-    h("div", { class: "row" }, field, h("div", {}, go, opener.element)), opener.refusal);
+  const field: HTMLTextAreaElement = h("textarea", { id, rows: 1, spellcheck: "false", autocapitalize: "off", placeholder: t("boxHint"), on: { paste, input } });
+  return h("div", { class: "box" },
+    h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...prose(t("boxTakes"))), field,
+    h("div", { class: "actions" }, go, opener.element, button(t("questions"), askQuestions)), opener.refusal);
 }

@@ -1,98 +1,85 @@
-/** The first screen: some questions with the map of the cluster that they lead to, and a box for those who have one. */
+/** The screen with the questions, beside the map of the cluster that the answers lead to. */
 
-import { h, uniqueId } from "../dom";
-import { EngineError, type Engine } from "../engine/engine";
+import { button, h, uniqueId } from "../dom";
+import { EngineError } from "../engine/engine";
 import { Picture } from "../map/picture";
+import { examplesIn } from "../nodes/examples";
 import { VALUES, type Context } from "../page/context";
-import { modeFor } from "../page/kind";
-import { preset } from "../presets";
-import type { Mode } from "../state/state";
-import { examplesIn } from "../tabs/nodes";
-import { adjusted } from "./adjust";
-import { box } from "./box";
-import { QUESTIONS, wayFor, type Answers, type Way } from "./questions";
+import { valuesFor } from "./answered";
+import { needsLocalDisks, QUESTIONS, settled, type Answers } from "./questions";
+
+export interface Exits {
+  done(values: string): void;
+  cancel(): void;
+}
 
 export class Start {
   readonly element: HTMLElement;
   readonly #answers: Answers;
   readonly #context: Context;
   readonly #picture: Picture;
-  readonly #done: (text: string, mode: Mode) => void;
-  readonly #go: HTMLButtonElement;
+  readonly #form: HTMLFormElement;
+  readonly #domain: HTMLElement;
+  readonly #whyLocal: HTMLElement;
 
-  constructor(context: Context, answers: Answers, done: (text: string, mode: Mode) => void) {
+  constructor(context: Context, answers: Answers, exits: Exits) {
     this.#answers = answers;
     this.#context = context;
-    this.#done = done;
     const { t, engine, language } = context;
     const title = uniqueId("start");
-    this.#picture = new Picture(engine, language, () => this.#submit());
+    const done = () => exits.done(valuesFor(answers, t));
     const submit = (event: Event) => {
       event.preventDefault();
-      this.#submit();
+      done();
     };
-    this.#go = h("button", { type: "submit", class: "main" }, t("startGo"));
-    const form = h("form", { "aria-labelledby": title, on: { submit, change: () => void this.#draw() } },
-      ...QUESTIONS.map((question) => this.#question(question)), h("div", { class: "choosers" }, this.#go));
-    this.element = h("div", { class: "start-split" });
-    this.element.append(
-      h("header", {}, h("h2", { id: title }, t("startTitle")), h("p", { class: "quiet" }, t("tagline"))),
-      box(context, this.element, (text) => void modeFor(engine, text).then((mode) => done(text, mode))),
-      form, h("section", { class: "map-view", "aria-label": t("tabMap") }, this.#picture.host));
-    void this.#draw();
+    this.#picture = new Picture(engine, language, done);
+    this.#domain = this.#domainField();
+    this.#whyLocal = h("p", { class: "quiet follow-up" }, t("startDataForced"));
+    this.#form = h("form", { "aria-labelledby": title, on: { submit, change: () => void this.#show() } },
+      ...QUESTIONS.map((question) => this.#question(question)),
+      h("div", { class: "choosers" }, h("button", { type: "submit", class: "main" }, t("startGo")), button(t("cancel"), exits.cancel)));
+    this.element = h("div", { class: "start-split", tabindex: -1 },
+      h("div", { class: "questions" }, h("header", {}, h("h2", { id: title }, t("startTitle")), h("p", { class: "quiet" }, t("tagline"))), this.#form),
+      h("section", { class: "map-view", "aria-label": t("tabMap") }, this.#picture.host));
+    void this.#show();
   }
 
-  /** The picture follows the answers. */
-  async #draw(): Promise<void> {
+  /** Updates the controls and the map for the current answers. */
+  async #show(): Promise<void> {
+    const answers = settled(this.#answers);
+    for (const radio of this.#form.querySelectorAll<HTMLInputElement>("[type=radio]")) {
+      radio.checked = QUESTIONS.some(({ id }) => id === radio.name && answers[id] === radio.value);
+      radio.disabled = radio.name === "data" && !radio.checked && needsLocalDisks(answers);
+    }
+    this.#whyLocal.hidden = !needsLocalDisks(answers);
+    this.#domain.hidden = answers.clients !== "balancers";
+    const text = valuesFor(answers, this.#context.t);
     try {
-      const text = await valuesOf(this.#context.engine, wayFor(this.#answers));
       await this.#picture.show({ cluster: { values: [{ name: VALUES, text }] }, examples: examplesIn(text) !== "" });
     } catch (error) {
-      // The page says why there is no module, and later answers overtake this one.
+      // The page reports a missing module, and a later request supersedes this one.
       if (!(error instanceof EngineError)) throw error;
     }
   }
 
-  #question(question: (typeof QUESTIONS)[number]): HTMLElement {
-    const name = uniqueId("question");
-    const answer = (one: (typeof question.answers)[number]) => {
-      const take = () => Object.assign(this.#answers, { [question.id]: one.value });
-      const box = h("input", { type: "radio", name, value: one.value, on: { change: take } });
-      box.checked = this.#answers[question.id] === one.value;
-      return h("label", { class: "answer" }, box, h("span", {}, this.#context.t(one.label)));
-    };
-    return h("fieldset", {}, h("legend", {}, this.#context.t(question.title)), ...question.answers.map(answer));
-  }
-
-  #submit(): void {
-    const { engine, t } = this.#context;
-    // The library may still be on its way.
-    this.#go.textContent = t("loading");
-    const fail = (error: unknown) => {
-      this.#go.textContent = t("startGo");
-      if (!(error instanceof EngineError)) throw error;
-    };
-    valuesOf(engine, wayFor(this.#answers), this.#said()).then((text) => this.#done(text, "cluster"), fail);
-  }
-
-  /** The answers stand above the values: what the preset says of itself does not hold for them any more. */
-  #said(): string {
+  #question({ id, title, answers }: (typeof QUESTIONS)[number]): HTMLElement {
     const { t } = this.#context;
-    const chosen = (question: (typeof QUESTIONS)[number]) => question.answers.filter(({ value }) => value === this.#answers[question.id]);
-    return QUESTIONS.flatMap((question) => chosen(question).map(({ label }) => `# ${t(question.title)} ${t(label)}\n`)).join("");
+    const radios = answers.map(({ value, label }) => {
+      const radio = h("input", { type: "radio", name: id, value, on: { change: () => Object.assign(this.#answers, { [id]: value }) } });
+      return h("label", { class: "answer" }, radio, h("span", {}, t(label)));
+    });
+    return h("fieldset", {}, h("legend", {}, t(title)), ...radios, id === "clients" && this.#domain, id === "data" && this.#whyLocal);
   }
-}
 
-/** Returns the preset with its adjustments, made by the library as the form makes them; `head` takes the place of its own. */
-async function valuesOf(engine: Engine, way: Way, head?: string): Promise<string> {
-  let text = preset(way.preset)?.text ?? "";
-  if (head !== undefined) text = head + text.replace(/^(#.*\n)+/, "");
-  // A later rmq may have other defaults, and these values must not turn a cluster into another one.
-  const { tree, defaults = [] } = await engine.ask("given", { text });
-  for (const [path, value] of defaults) {
-    if ((path === "mode" || path === "version") && !Object.hasOwn(Object(tree), path)) text = await adjusted(engine, text, [{ path: [path], value }]);
+  #domainField(): HTMLElement {
+    const { t } = this.#context;
+    const id = uniqueId("domain");
+    const input: HTMLInputElement = h("input", {
+      id, type: "text", spellcheck: "false", autocapitalize: "off", "aria-describedby": `${id}-hint`,
+      on: { input: () => (this.#answers.domain = input.value) },
+    });
+    input.value = this.#answers.domain;
+    return h("div", { class: "follow-up" },
+      h("span", { class: "choice" }, h("label", { for: id }, t("startDomain")), input), h("p", { class: "quiet", id: `${id}-hint` }, t("startDomainHint")));
   }
-  text = await adjusted(engine, text, way.adjustments);
-  // What went has left its empty lines.
-  return text.replaceAll(/\n{3,}/g, "\n\n").replace(/\n+$/, "\n");
 }

@@ -4,7 +4,7 @@
  */
 
 import { isCard, isLink, stateOf } from "../share/codec";
-import { INITIAL, type State } from "./state";
+import type { State } from "./state";
 import { loadAside, loadState, saveAside, saveState } from "./storage";
 import { Store } from "./store";
 
@@ -12,8 +12,6 @@ const PAUSE = 300;
 
 export class Session {
   readonly store: Store;
-  /** Whether nothing is known yet: then the page asks. */
-  readonly isNew: boolean;
   /** Whether the address ends with a link that cannot be read: mail programs cut long ones. */
   readonly isLinkBroken: boolean;
   /** Whether the link leads to the card for those who connect: whoever reads it keeps what they had. */
@@ -21,14 +19,16 @@ export class Session {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isChanged = false;
 
-  constructor() {
+  /** `opening` is the state of a first visit. */
+  constructor(opening: State) {
     const linked = stateOf(location.hash);
     this.isCard = linked !== null && isCard(location.hash);
     const own = this.isCard ? null : loadState();
-    if (linked !== null && own !== null && own.values.trim() !== "" && !isSame(own, linked)) saveAside(own);
+    const isOwnLink = linked !== null && own !== null && isSame(own, linked);
+    if (linked !== null && own !== null && !isOwnLink && !isSame(own, opening)) saveAside(own);
     this.isLinkBroken = linked === null && isLink(location.hash);
-    this.isNew = linked === null && own === null;
-    this.store = new Store(linked ?? own ?? INITIAL);
+    // Share puts the link into the address bar, and a reload after that must keep the baseline.
+    this.store = new Store(isOwnLink ? { ...linked, baseline: own.baseline } : (linked ?? own ?? opening));
     if (!this.isCard) this.store.subscribe(() => this.#changed());
     addEventListener("pagehide", () => this.#save());
     // A link that is opened in a page that is open already.

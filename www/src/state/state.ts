@@ -1,12 +1,24 @@
-/** What the page is about: everything that a link to it carries and a reload brings back. */
+/** The state of the page. A reload restores all of it; a link carries all but the baseline. */
 
 export type Mode = "cluster" | "post-render";
 export type View = "form" | "yaml";
+
+const ORIGINS = ["example", "questions", "file", "paste", "link", "visit", "editor"] as const;
+
+/** What the Plan tab compares the values with. */
+export interface Baseline {
+  /** Values, or the manifests of a running cluster. */
+  text: string;
+  origin: (typeof ORIGINS)[number];
+  /** The file name, if the origin is a file. */
+  file?: string;
+}
 
 export interface State {
   mode: Mode;
   /** The text of the values: form and editor are two views of it. */
   values: string;
+  baseline: Baseline;
   name: string;
   namespace: string;
   /** The manifests of post-render, and what is done with them. */
@@ -29,6 +41,7 @@ export interface Preferences {
 export const INITIAL: State = {
   mode: "cluster",
   values: "",
+  baseline: { text: "", origin: "example" },
   name: "",
   namespace: "",
   stream: "",
@@ -38,8 +51,8 @@ export const INITIAL: State = {
   options: {},
 };
 
-/** Takes what is of the right type from a text that anybody may have written. */
-export function stateFrom(found: unknown): State {
+/** Reads a state from untrusted JSON. Without a baseline, the values become the baseline, with this origin. */
+export function stateFrom(found: unknown, origin: "link" | "visit"): State {
   const given = (typeof found === "object" && found !== null ? found : {}) as Record<string, unknown>;
   const text = (name: keyof State, fallback: string) => (typeof given[name] === "string" ? (given[name] as string) : fallback);
   const word = <T extends string>(name: keyof State, words: readonly T[], fallback: T) =>
@@ -47,6 +60,7 @@ export function stateFrom(found: unknown): State {
   return {
     mode: word("mode", ["cluster", "post-render"], INITIAL.mode),
     values: text("values", INITIAL.values),
+    baseline: baselineFrom(given["baseline"]) ?? { text: text("values", INITIAL.values), origin },
     name: text("name", INITIAL.name),
     namespace: text("namespace", INITIAL.namespace),
     stream: text("stream", INITIAL.stream),
@@ -55,6 +69,13 @@ export function stateFrom(found: unknown): State {
     view: word("view", ["form", "yaml"], INITIAL.view),
     options: optionsFrom(given["options"]),
   };
+}
+
+function baselineFrom(found: unknown): Baseline | null {
+  const { text, origin: word, file } = (found ?? {}) as Record<string, unknown>;
+  const origin = ORIGINS.find((one) => one === word);
+  if (typeof text !== "string" || origin === undefined) return null;
+  return typeof file === "string" ? { text, origin, file } : { text, origin };
 }
 
 function optionsFrom(found: unknown): State["options"] {

@@ -23,9 +23,10 @@ export function saveAside(state: State | null): void {
   else write(ASIDE, JSON.stringify(state));
 }
 
-/** Keeps the state; one that is too large takes the place of nothing, so that no old text comes back. */
+/** Saves the state, without the baseline if both do not fit. A state that is too large removes the saved one. */
 export function saveState(state: State): void {
-  const text = JSON.stringify(state);
+  const whole = JSON.stringify(state);
+  const text = whole.length > LARGEST_STATE ? JSON.stringify({ ...state, baseline: undefined }) : whole;
   if (text.length > LARGEST_STATE) remove(STATE);
   else write(STATE, text);
 }
@@ -50,7 +51,7 @@ export function savePreferences(preferences: Preferences): void {
 function load(key: string): State | null {
   const text = read(key);
   try {
-    return text === null ? null : stateFrom(JSON.parse(text));
+    return text === null ? null : stateFrom(JSON.parse(text), "visit");
   } catch {
     return null;
   }

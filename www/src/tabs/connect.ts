@@ -3,6 +3,8 @@
 import { button, fill, h, prose, select, toggle } from "../dom";
 import type { Address, Choices, Reach } from "../engine/protocol";
 import type { MessageKey, Translate } from "../i18n/index";
+import { hasExampleDomain, hasExamples } from "../nodes/examples";
+import { NodesForm } from "../nodes/form";
 import { note, sentence } from "../notes/note";
 import { clusterOf, type Context } from "../page/context";
 import { hasObjects } from "../page/kind";
@@ -11,7 +13,6 @@ import { fragmentOf } from "../share/codec";
 import { Link } from "../share/link";
 import { INITIAL, type State } from "../state/state";
 import { card } from "./card";
-import { hasExamples, NodesForm } from "./nodes";
 import { further, Output } from "./parts";
 import type { Tab, TabView } from "./tab";
 
@@ -52,7 +53,7 @@ class Connect implements TabView {
     this.#nodes = new NodesForm(context);
     const link = new Link(context, "card");
     this.#share = context.isCard
-      ? button(t("cardWhole"), () => location.assign(fragmentOf({ ...context.store.state, tab: INITIAL.tab }, "page")))
+      ? button(t("cardWhole"), () => location.assign(fragmentOf({ ...context.store.state, tab: "map" }, "page")))
       : button(t("cardLink"), () => void link.copy(this.#linked));
     this.#details = h("div", {},
       h("h2", {}, t("program")), this.#programChoosers, this.#program.element,
@@ -112,8 +113,9 @@ class Connect implements TabView {
     const { t, language, engine, store } = this.#context;
     const { reach, reasonZh, remedyZh, diagnostics } = await engine.ask("reach", { cluster: clusterOf(preview.state), from: this.#position }, "reach");
     this.#details.hidden = reach === undefined;
-    // Of manifests, these are the findings about addresses.
-    const notes = (preview.state.mode === "cluster" ? [] : diagnostics).map((finding) => note(this.#context, finding));
+    // For manifests: why there is no verdict, or else the findings of `rmq lint` that concern addresses.
+    const relevant = reach === undefined ? diagnostics : preview.findings.filter(({ code, from }) => diagnostics.some((one) => one.code === code && one.from === from));
+    const notes = (preview.state.mode === "cluster" ? [] : relevant).map((finding) => note(this.#context, finding));
     if (reach === undefined) return void fill(this.#reach, ...(hasObjects(preview.state.stream) ? notes : [h("p", {}, t("reachUnknown"))]));
     const [reason, remedy] = language === "zh" ? [`${reasonZh ?? reach.reason}。`, remedyZh ?? reach.remedy] : [sentence(reach.reason), reach.remedy];
     const doubt = doubtOf(reach, store.state, preview);
@@ -133,7 +135,8 @@ class Connect implements TabView {
     const names = files.map((file) => ({ value: file.name, label: file.name }));
     const chooser = this.#programChoosers.querySelector(".files");
     if (chooser !== null) fill(chooser, chosen === undefined ? null : select(t("file"), names, chosen.name, (value) => store.setOption(ID, "file", value)));
-    this.#program.show(chosen?.text, t("program"), chosen?.name ?? "program", further(response.diagnostics, preview.findings), "plain");
+    const findings = preview.state.mode === "cluster" || chosen === undefined ? further(response.diagnostics, preview.findings) : [];
+    this.#program.show(chosen?.text, t("program"), chosen?.name ?? "program", findings, "plain");
   }
 
   async #showAddresses(preview: Preview): Promise<void> {
@@ -152,6 +155,7 @@ function doubtOf({ verdict, isUnsure }: Reach, state: State, { findings }: Previ
   if (verdict === "fails") return null;
   if (isUnsure === true) return "reachUnsure";
   if (hasExamples(state)) return "nodesWait";
+  if (hasExampleDomain(state)) return "domainWait";
   return findings.some(({ severity }) => severity === "error") ? "reachDoubted" : null;
 }
 

@@ -20,17 +20,17 @@ const TOOLS = {
 /** Returns a note for each finding, or what silence means. */
 export function findings(context: Context, found: readonly Finding[], { before, linted, changed }: Stream): HTMLElement[] {
   const { t, store } = context;
-  if (linted.tool != null) return [h("p", {}, t(TOOLS[linted.tool][0])), command(context, TOOLS[linted.tool][1])];
   const notes = ORDER.flatMap((severity) => found.filter((finding) => finding.severity === severity)).map((finding) => {
     const made = note(context, finding);
     const { line } = finding;
     if (line !== undefined) made.querySelector(".do")?.prepend(button(t("goTo", line), () => reveal(context, finding), { class: "link" }));
     return made;
   });
+  if (linted.tool != null) return [...notes, h("p", {}, t(TOOLS[linted.tool][0])), command(context, TOOLS[linted.tool][1])];
   const isMended = changed !== null && changed.output !== before;
   return [
     ...(isMended ? [button(t("seeChanges"), () => store.update({ tab: "changes" }), { class: "link" })] : []),
+    ...(linted.unseen ?? []).map((what) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...prose(what))),
     ...(notes.length > 0 ? notes : [h("p", {}, t(linted.seen === 0 ? "noRocketmq" : "noFaults"))]),
-    ...(linted.unseen ?? []).map((what) => h("p", { class: "quiet" }, t("notChecked"), ...prose(what))),
   ];
 }

@@ -4,11 +4,11 @@ import { button, fill, h, prose, toggle } from "../dom";
 import type { Step, Way } from "../engine/protocol";
 import { download, downloadZip } from "../files";
 import type { MessageKey } from "../i18n/index";
+import { NodesForm } from "../nodes/form";
 import { clusterOf, VALUES, type Context } from "../page/context";
 import type { Preview } from "../page/preview";
-import { openReleases } from "../rules/dialog";
+import { showHowToGet } from "./get-rmq";
 import { filesOf } from "./manifests";
-import { NodesForm } from "./nodes";
 import { command } from "./parts";
 import type { Tab, TabView } from "./tab";
 
@@ -22,8 +22,6 @@ const APPLICATION = "application.yaml";
 
 /** The files that steps name, and the page makes. */
 const FILES = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
-/** The programs that they name: those are in a release. */
-const PROGRAMS = /rmq-post-renderer-[\w.-]+\.tgz|(?<=--post-renderer )rmq(?= )/g;
 
 const PHASES: readonly (readonly [Step["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
 
@@ -84,11 +82,11 @@ class Install implements TabView {
   /** Offers each file at the first step that needs it. */
   #files(way: Way, step: Step): HTMLElement {
     const { t } = this.#context;
-    const named = ({ about, text }: Step, names: RegExp): string[] => (about.includes(APPLICATION) ? about : text).match(names) ?? [];
-    const fresh = (names: RegExp) => [...new Set(named(step, names))].filter((name) => way.steps.find((one) => named(one, names).includes(name)) === step);
+    const named = ({ about, text }: Step): string[] => (about.includes(APPLICATION) ? about : text).match(FILES) ?? [];
+    const fresh = [...new Set(named(step))].filter((name) => way.steps.find((one) => named(one).includes(name)) === step);
     return h("div", { class: "actions" },
-      ...fresh(FILES).map((file) => button(`${t("download")} ${file}`, () => void this.#save(file, step))),
-      ...fresh(PROGRAMS).map((name) => button(t("whereToGet", name), () => void openReleases(this.#context), { class: "link", "aria-haspopup": "dialog" })));
+      ...fresh.map((file) => button(`${t("download")} ${file}`, () => void this.#save(file, step))),
+      step.text.includes("--post-renderer ") && button(t("whereToGet"), () => showHowToGet(this.#context), { class: "link", "aria-haspopup": "dialog" }));
   }
 
   async #save(file: string, step: Step): Promise<void> {

@@ -3,9 +3,9 @@
 import { button, fill, h, icon, prose, select } from "../dom";
 import type { Drawn } from "../engine/protocol";
 import type { MapNode, Picture } from "../map/picture";
+import { hasExamples } from "../nodes/examples";
 import { sentence } from "../notes/note";
 import type { Context } from "../page/context";
-import { hasExamples } from "./nodes";
 
 const ID = "map";
 
@@ -42,20 +42,20 @@ export class Loss {
     this.element.hidden = outcome === "";
     this.banner.hidden = outcome === "";
     const [answer = "", ...reasons] = outcome.split("\n").filter((line) => line !== "");
-    this.#say(this.#offer(without, picture), isSurvived === null ? t("lossUnknown") : sentence(answer.replace(/^.*?(: |：)/, "")));
+    this.#say(this.#offer(without, picture), isSurvived, isSurvived === null ? t("lossUnknown") : sentence(answer.replace(/^.*?(: |：)/, "")));
     // The reason is known in English only.
     if (isSurvived === null) return fill(this.#outcome, h("p", {}, t("lossUnknown")), language === "en" && h("p", { class: "quiet" }, ...prose(sentence(outcome))));
     const state = !isSurvived ? "bad" : hasExamples(store.state) ? "" : "good";
-    fill(this.#outcome, h("p", { class: state }, state !== "" && icon(isSurvived ? "good" : "error"), " ", answer),
+    fill(this.#outcome, h("p", { class: state }, state !== "" && icon(isSurvived ? "good" : "error"), " ", ...prose(answer)),
       ...reasons.map((reason) => h("p", { class: "quiet" }, ...prose(reason.trim()))));
   }
 
-  #say(labels: readonly string[], result: string): void {
+  #say(labels: readonly string[], isSurvived: boolean | null, result: string): void {
     const { t } = this.#context;
-    this.banner.className = labels.length === 0 ? "on" : "off";
+    this.banner.className = labels.length === 0 ? "on" : `off ${isSurvived === null ? "unknown" : isSurvived ? "survived" : "outage"}`;
     if (labels.length === 0) return fill(this.banner, t("lossHint"));
     const off = t(labels.length === 1 ? "lossOff" : "lossOffs", labels.join(t("comma")), labels.length);
-    fill(this.banner, h("span", {}, h("strong", {}, off), " ", result), button(t("lossBack"), () => this.#set([])));
+    fill(this.banner, h("span", {}, h("strong", {}, off), " ", ...prose(result)), button(t("lossBack"), () => this.#set([])));
   }
 
   #set(gone: readonly string[]): void {

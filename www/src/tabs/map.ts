@@ -3,12 +3,13 @@
 import { button, fill, h, prose } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { Picture, type Part } from "../map/picture";
-import { tell } from "../notes/note";
+import { hasExamples } from "../nodes/examples";
+import { NodesForm } from "../nodes/form";
+import { tooltip } from "../notes/note";
 import { clusterOf, reveal, textOf, type Context } from "../page/context";
 import type { Preview } from "../page/preview";
 import { findings } from "./findings";
 import { Loss } from "./loss";
-import { hasExamples, NodesForm } from "./nodes";
 import type { Tab, TabView } from "./tab";
 
 export const map: Tab = {
@@ -27,10 +28,11 @@ class MapView implements TabView {
   readonly #left = h("section", { class: "left" });
   readonly #nodes: NodesForm;
   #preview: Preview | null = null;
+  #visited: Finding | undefined;
 
   constructor(context: Context) {
     this.#context = context;
-    this.#picture = new Picture(context.engine, context.language, (part) => this.#go(part), (title, part) => tell(context, title, this.#findingAt(part)));
+    this.#picture = new Picture(context.engine, context.language, (part) => this.#go(part), (title, part) => tooltip(context.language, title, this.#findingsAt(part)));
     this.#loss = new Loss(context);
     this.#nodes = new NodesForm(context);
     this.element.append(this.#nodes.element, this.#loss.banner, this.#picture.host, h("div", { class: "below" }, this.#loss.element, this.#left));
@@ -62,8 +64,17 @@ class MapView implements TabView {
     fill(this.#left, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));
   }
 
-  #findingAt({ name, line }: Part): Finding | undefined {
-    return this.#preview?.findings.find((one) => one.code === name && (line === null || one.line === line));
+  /** Returns the findings behind a badge, in the order of the badge. */
+  #findingsAt({ findings: marks }: Part): Finding[] {
+    const all = this.#preview?.findings ?? [];
+    return [...new Set(marks.flatMap(({ code, line }) => all.filter((one) => one.code === code && (line === null || (one.line ?? 1) === line))))];
+  }
+
+  /** Each click on a badge goes to its next finding. */
+  #next(badge: Part): void {
+    const all = this.#findingsAt(badge);
+    this.#visited = all[(all.findIndex((one) => one === this.#visited) + 1) % all.length];
+    reveal(this.#context, this.#visited ?? {});
   }
 
   #go(part: Part): void {
@@ -76,7 +87,7 @@ class MapView implements TabView {
       if (isStream) this.#find(name);
       else this.#open(name);
     } else if (kind === "finding") {
-      reveal(this.#context, this.#findingAt(part) ?? {});
+      this.#next(part);
     } else {
       store.setOption("connect", "from", name);
       store.update({ tab: "connect" });

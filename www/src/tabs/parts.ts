@@ -29,6 +29,7 @@ export class Output {
   readonly element: HTMLElement;
   readonly #viewer = new Viewer();
   readonly #findings: HTMLElement;
+  readonly #advice = h("div", { class: "findings" });
   readonly #actions: HTMLElement;
   readonly #context: Context;
   #file = "output.txt";
@@ -39,13 +40,15 @@ export class Output {
     const save = button(t("download"), () => download(this.#file, this.#viewer.text, "text/plain"));
     this.#actions = h("div", { class: "actions" }, copyButton(context, () => this.#viewer.text), save);
     this.#findings = h("div", { class: "findings" });
-    this.element = h("div", { class: "output-text" }, this.#actions, this.#findings, this.#viewer.host);
+    this.element = h("div", { class: "output-text" }, this.#actions, this.#findings, this.#viewer.host, this.#advice);
   }
 
-  /** Shows a text, or without one only what was found. */
+  /** Shows a text with errors and warnings above it, and info findings below. Without a text, shows only the findings. */
   show(text: string | undefined, label: string, file: string, findings: readonly Finding[] = [], kind: Kind = "yaml"): void {
     this.#file = file;
-    fill(this.#findings, ...findings.map((finding) => note(this.#context, finding)));
+    const notes = (isInfo: boolean) => findings.filter(({ severity }) => (severity === "info") === isInfo).map((finding) => note(this.#context, finding));
+    fill(this.#findings, ...notes(false));
+    fill(this.#advice, ...notes(true));
     this.#actions.hidden = text === undefined;
     this.#viewer.host.hidden = text === undefined;
     this.#viewer.show(text ?? "", label, kind);
@@ -56,12 +59,8 @@ export class Output {
   }
 }
 
-/** No name has to resolve: a command line ends with that, but nobody who looks at a tab has made a mistake. */
-const NOTHING_TO_DO = "RMQ029";
-
-/** Returns the findings of a call that the preview has not said already. */
+/** Returns the findings of a call that the preview does not have already. */
 export function further(findings: readonly Finding[], said: readonly Finding[]): Finding[] {
   const known = new Set(said.map((finding) => `${finding.code} ${finding.message}`));
-  const others = findings.filter((finding) => !known.has(`${finding.code} ${finding.message}`));
-  return others.map((finding) => (finding.code === NOTHING_TO_DO ? { ...finding, severity: "info" } : finding));
+  return findings.filter((finding) => !known.has(`${finding.code} ${finding.message}`));
 }

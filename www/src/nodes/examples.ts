@@ -1,0 +1,41 @@
+/** The placeholder nodes and domain in the examples, which users must replace. */
+
+import type { State } from "../state/state";
+
+export interface Node {
+  name: string;
+  address: string;
+}
+
+export const EXAMPLE_DOMAIN = "mq.example.com";
+
+/** The options under this key record that the user's real nodes look like the examples. */
+export const NODES_OPTION = "nodes";
+
+export function exampleNodes(count: number): Node[] {
+  return Array.from({ length: count }, (_, index) => ({ name: `node${index + 1}`, address: `192.168.1.${176 + index}` }));
+}
+
+export function isExampleAddress(address: unknown): boolean {
+  return exampleNodes(3).some((node) => node.address === address);
+}
+
+/** Returns the example addresses in the values, or the first example name if the values have no addresses. */
+export function examplesIn(text: string): string {
+  const values = withoutComments(text);
+  const addresses = /\baddress: /.test(values);
+  return values.match(addresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1 *$/m)?.join() ?? "";
+}
+
+/** Returns true while the values contain example nodes. */
+export function hasExamples({ mode, values, options }: State): boolean {
+  return mode === "cluster" && !["", options[NODES_OPTION]?.["own"]].includes(examplesIn(values));
+}
+
+export function hasExampleDomain({ mode, values }: State): boolean {
+  return mode === "cluster" && /\bdomain: *["']?([\w.-]+)/.exec(withoutComments(values))?.[1] === EXAMPLE_DOMAIN;
+}
+
+function withoutComments(values: string): string {
+  return values.replaceAll(/(^| )#.*/gm, "");
+}

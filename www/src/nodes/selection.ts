@@ -1,0 +1,54 @@
+/** Selects the nodes for the brokers from the output of `kubectl get nodes -o wide`. */
+
+import type { Node } from "./examples";
+
+/** Why a node is not used. */
+export type Reason = "notReady" | "cordoned" | "windows" | "noAddress" | "controlPlane" | "surplus";
+
+export interface Wanted {
+  count: number;
+  needsAddress: boolean;
+  allowsControlPlane: boolean;
+}
+
+export interface Selection {
+  /** Fewer than wanted if there are not enough usable nodes. */
+  used: (Node & { isControlPlane: boolean })[];
+  leftOut: { name: string; reason: Reason }[];
+}
+
+/** Selects worker nodes in the order of the text, then control plane nodes if they are allowed. */
+export function select(text: string, { count, needsAddress, allowsControlPlane }: Wanted): Selection {
+  const rows = rowsOf(text);
+  const obstacle = ({ status, address, line, isControlPlane }: Row): Reason | null => {
+    if (!status.includes("Ready")) return "notReady";
+    if (status.includes("SchedulingDisabled")) return "cordoned";
+    if (/\sWindows Server\s/.test(line)) return "windows";
+    if (needsAddress && !/^\d+(\.\d+){3}$/.test(address)) return "noAddress";
+    return isControlPlane && !allowsControlPlane ? "controlPlane" : null;
+  };
+  const usable = rows.filter((row) => obstacle(row) === null);
+  const used = usable.sort((a, b) => Number(a.isControlPlane) - Number(b.isControlPlane)).slice(0, count);
+  return {
+    used: used.map(({ name, address, isControlPlane }) => ({ name, address, isControlPlane })),
+    leftOut: rows.filter((row) => !used.includes(row)).map((row) => ({ name: row.name, reason: obstacle(row) ?? "surplus" })),
+  };
+}
+
+interface Row extends Node {
+  status: string[];
+  isControlPlane: boolean;
+  line: string;
+}
+
+/** Returns each node once. The header, a shell prompt and other lines without a node status are skipped. */
+function rowsOf(text: string): Row[] {
+  const rows = new Map<string, Row>();
+  for (const line of text.split("\n")) {
+    const [name = "", status = "", roles = "", , , address = ""] = line.trim().split(/\s+/);
+    if (!/^(Ready|NotReady|Unknown)(,\w+)*$/.test(status)) continue;
+    const isControlPlane = roles.split(",").some((role) => /^(control-?plane|master|etcd)$/.test(role));
+    rows.set(name, { name, address, status: status.split(","), isControlPlane, line });
+  }
+  return [...rows.values()];
+}

@@ -1,0 +1,75 @@
+/** What the CoreDNS tab shows for values that need no DNS entries: the reason, and a button that switches to names. */
+
+import { button, fill, h, prose } from "../../dom";
+import { adjust, type Adjustment } from "../../editor/adjust";
+import type { MessageKey } from "../../i18n/index";
+import { exampleNodes, type Node } from "../../nodes/examples";
+import type { Context } from "../../page/context";
+
+/** The parts of the values that decide what brokers advertise. */
+interface Values {
+  nodes?: Partial<Node>[] | null;
+  external?: { type?: string; domain?: string; nodePortRange?: string; loadBalancer?: { addresses?: object | null } | null } | null;
+  broker?: { replicas?: number; port?: number } | null;
+  proxy?: { service?: string } | null;
+  console?: { service?: string } | null;
+}
+
+const DEFAULT_REPLICAS = 3;
+const FIRST_NODE_PORT = 30000;
+
+export class NoNames {
+  readonly element: HTMLElement;
+  readonly #context: Context;
+  readonly #why = h("p", {});
+  readonly #failure = h("p", { class: "bad", role: "alert" });
+
+  constructor(context: Context) {
+    this.#context = context;
+    const { t } = context;
+    const advertise = async () => fill(this.#failure, ...prose((await adjust(context, toNames)) ?? ""));
+    this.element = h("div", { class: "sheet no-names" },
+      h("h2", {}, t("dnsNone")), this.#why, h("p", {}, t("dnsNames")),
+      button(t("dnsSwitch"), () => void advertise(), { class: "main" }), h("p", { class: "quiet" }, ...prose(t("dnsSwitchHelp"))), this.#failure);
+  }
+
+  async show(values: string): Promise<void> {
+    const { tree } = await this.#context.engine.ask("given", { text: values }, "no names");
+    fill(this.#why, ...prose(this.#context.t(reasonOf((tree ?? {}) as Values))));
+    fill(this.#failure);
+  }
+}
+
+function reasonOf({ external }: Values): MessageKey {
+  const type = external?.type ?? "none";
+  if (type === "none") return "dnsWhyService";
+  if (type !== "loadBalancer") return "dnsWhyNodes";
+  return (external?.domain ?? "") === "" ? "dnsWhyBalancers" : "dnsWhyExternalDns";
+}
+
+/** Advertised names need node ports, and a node with an address for each replica. */
+function toNames(tree: unknown, defaults: [string, unknown][]): Adjustment[] {
+  const values = tree as Values;
+  const { nodes, external, broker } = values;
+  const replicas = broker?.replicas ?? Number(new Map(defaults).get("broker.replicas") ?? DEFAULT_REPLICAS);
+  const missing = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): Adjustment[] => {
+    const listed = nodes?.[index];
+    if (listed === undefined) return [{ path: ["nodes", index], value: example }];
+    return (listed.address ?? "") === "" ? [{ path: ["nodes", index, "address"], value: example.address }] : [];
+  });
+  const isPortTooLow = (broker?.port ?? FIRST_NODE_PORT) < Number.parseInt(external?.nodePortRange ?? `${FIRST_NODE_PORT}`);
+  return [
+    ...missing,
+    { path: ["external"], value: { type: "nodePort", advertise: "name" } },
+    ...(isPortTooLow ? [{ path: ["broker", "port"] }] : []),
+    ...unusedBalancers(values),
+  ];
+}
+
+/** Removes the load balancer settings of brokers and name servers. Proxies and the console keep theirs. */
+function unusedBalancers({ external, proxy, console }: Values): Adjustment[] {
+  const path = ["external", "loadBalancer"];
+  if (proxy?.service !== "LoadBalancer" && console?.service !== "LoadBalancer") return [{ path }];
+  const services = Object.keys(external?.loadBalancer?.addresses ?? {});
+  return services.filter((name) => !/-(proxy|console)$/.test(name)).map((name) => ({ path: [...path, "addresses", name] }));
+}

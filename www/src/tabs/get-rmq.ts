@@ -1,0 +1,20 @@
+/** The dialog "Where to get rmq". There is no release, so it shows how to install from a checkout. */
+
+import { h, prose } from "../dom";
+import type { MessageKey } from "../i18n/index";
+import type { Context } from "../page/context";
+import { modal } from "../rules/dialog";
+import { command } from "./parts";
+
+const STEPS: readonly (readonly [MessageKey, string])[] = [
+  ["getPlugins", "cargo xtask install\nkubectl rmq version"],
+  ["getUninstall", "cargo xtask uninstall"],
+  ["getNative", "cargo install --path . --locked\nrmq version"],
+  ["getNativeHelm", "helm plugin install packaging/helm-4"],
+];
+
+export function showHowToGet(context: Context): void {
+  const { t } = context;
+  const steps = STEPS.flatMap(([about, text]) => [h("p", {}, ...prose(t(about))), command(context, text)]);
+  modal(context, t("whereToGet"), h("div", {}, h("h2", {}, t("whereToGet")), h("p", {}, ...prose(t("getCheckout"))), ...steps));
+}
