@@ -3,8 +3,12 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { inflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
-import { begin, downloaded, fresh, menu, paste, tab } from "./user.mjs";
+import { bring, downloaded, fresh, menu, paste, tab, values, waitFor } from "./user.mjs";
+
+/** The e2e scenario installs the Helm 4 plugin from its package, in place of `cargo xtask install`. */
+const PLUGIN = "helm plugin install ./rmq-post-renderer-*.tgz --verify=false";
 
 const WAYS = ["kubectl", "helm3", "helm4", "argocd"];
 
@@ -34,9 +38,9 @@ async function files(page, folder) {
 export const tests = {
   "every tool, each for a namespace of its own": async ({ serve, open, out }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
-    const values = readFileSync(join(ROOT, "tests/e2e/values/commands.yaml"), "utf8");
-    await paste(page, "Values as YAML", values);
+    await fresh(page);
+    const text = readFileSync(join(ROOT, "tests/e2e/values/commands.yaml"), "utf8");
+    await paste(page, "Values as YAML", text);
     await page.getByLabel("Name", { exact: true }).fill("orders");
     await tab(page, "Install");
     await fresh(page);
@@ -53,11 +57,11 @@ export const tests = {
       // A shell of the tests cannot follow logs or forward ports; Helm's own test it can run.
       const tried = (await commands(page, "try")).filter((text) => /^helm test| smoke-test.yaml/.test(text))
         .map((text) => text.split("\n").filter((line) => !line.includes(" logs ")).join("\n"));
-      const steps = [...(word === "argocd" ? [] : await commands(page, "before")), ...(await commands(page, "apply")), ...tried];
+      const steps = [...(word === "helm4" ? [PLUGIN] : []), ...(word === "argocd" ? [] : await commands(page, "before")), ...(await commands(page, "apply")), ...tried];
       assert.ok(steps.length > 1 && steps.every((step) => step.trim() !== ""), word);
       ways.push({ word, namespace, steps, files: await files(page, folder) });
     }
-    writeFileSync(join(folder, "commands.json"), JSON.stringify({ name: "orders", values, ways }, null, 2));
+    writeFileSync(join(folder, "commands.json"), JSON.stringify({ name: "orders", values: text, ways }, null, 2));
     // Every file that a step names is offered, and the programs lead to where they are.
     assert.deepEqual(ways.map((way) => Object.keys(way.files)), [
       ["manifests.yaml", "smoke-test.yaml"], ["values.yaml"], ["values.yaml"], ["manifests.yaml", "values.yaml", "application.yaml"]]);
@@ -65,32 +69,42 @@ export const tests = {
     const chart = ways[1].steps.join().match(/rocketmq-\S+\.tgz/)[0];
     execFileSync("tar", ["-xzf", join(folder, chart), "-C", out]);
     execFileSync("diff", ["-r", "-x", ".helmignore", join(out, "rocketmq"), join(ROOT, "charts/rocketmq")]);
-    for (const [word, name] of [["helm3", "Where to get rmq"], ["helm4", /^Where to get rmq-post-renderer-/]]) {
+    for (const word of ["helm3", "helm4"]) {
       await choose(page, word);
-      await page.getByRole("button", { name }).click();
-      await page.getByRole("dialog").getByRole("listitem").getByText(/^rmq-post-renderer-/).waitFor();
+      await page.getByRole("button", { name: "Where to get rmq" }).click();
+      await page.getByRole("dialog").locator("pre", { hasText: "cargo xtask install" }).waitFor();
       await page.keyboard.press("Escape");
     }
   },
 
-  "a change tells what it does, also to what kubectl prints": async ({ serve, open }) => {
+  "the plan compares with the values as they were loaded, also after a reload": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
-    await tab(page, "Change");
-    await page.locator("#panel").getByText("Nothing changes.").waitFor();
+    const panel = page.locator("#panel");
+    await bring(page, "broker: {groups: 1} # old\n");
+    await waitFor(async () => (await values(page)).includes("# old"), "the pasted values");
     await paste(page, "Values as YAML", "broker: {groups: 2}\n");
-    await page.locator("#panel").getByText("A broker group is added.").waitFor();
-    await page.getByRole("button", { name: "This is what runs now" }).click();
+    await tab(page, "Plan");
+    await panel.getByText("A broker group is added.").waitFor();
+    // Share puts a link into the address bar. The link has no baseline, but the reload keeps it.
+    await page.getByRole("button", { name: "Share" }).click();
+    assert.doesNotMatch(inflateRawSync(Buffer.from(page.url().split("#s=")[1], "base64url")).toString(), /# old/);
+    await page.reload();
+    await panel.getByText("A broker group is added.").waitFor();
+    await panel.getByText("Baseline: the values that you pasted").waitFor();
+    await panel.locator(".cm-deletedChunk", { hasText: "# old" }).waitFor();
+    await page.getByRole("button", { name: "Use the current values as baseline" }).click();
     await paste(page, "Values as YAML", "broker: {groups: 1}\n");
-    await page.locator("#panel").getByText(/^Brokers are removed, and their unconsumed messages stay/).waitFor();
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.locator("#panel").getByRole("button", { name: "Open a file" }).click()]);
-    await chooser.setFiles({ name: "web.yaml", mimeType: "text/yaml", buffer: Buffer.from("apiVersion: v1\nkind: Service\nmetadata: {name: web}\n") });
-    await page.locator("#panel").getByText("These two do not describe the same cluster").waitFor();
+    await panel.getByText(/^Brokers are removed, and their unconsumed messages stay/).waitFor();
+    await menu(page, '[data-example="standalone"]');
+    await panel.getByText("Nothing changes.").waitFor();
+    await panel.locator('input[type="file"]').setInputFiles({ name: "web.yaml", mimeType: "text/yaml", buffer: Buffer.from("apiVersion: v1\nkind: Service\nmetadata: {name: web}\n") });
+    await panel.getByText("These two do not describe the same cluster").waitFor();
+    await panel.getByText("Baseline: web.yaml").waitFor();
   },
 
   "folders are made by a block for each node": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await menu(page, '[data-example="by-address"]');
     await tab(page, "Install");
     await fresh(page);
@@ -103,7 +117,7 @@ export const tests = {
 
   "what is copied is what is shown": async ({ serve, open }) => {
     const { page } = await open((await serve()).url, { permissions: ["clipboard-read", "clipboard-write"] });
-    await begin(page);
+    await fresh(page);
     await menu(page, '[data-example="accounts"]');
     await tab(page, "Install");
     await fresh(page);

@@ -4,14 +4,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
-import { begin, fresh, paste, tab, textOf, values } from "./user.mjs";
+import { fresh, paste, tab, textOf, values } from "./user.mjs";
 
 const YAML = "Values as YAML";
 
 export const tests = {
   "a whole example, typed character by character": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await paste(page, YAML, "");
     const example = readFileSync(join(ROOT, "examples/by-address.yaml"), "utf8");
     // Long enough to open and close sections, lists and mappings of every kind in it.
@@ -48,10 +48,11 @@ export const tests = {
 
   "broken values show the last result as what it is": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await paste(page, YAML, "broker:\n  replicas: three\n");
     await page.locator('#panel[data-state="stale"]').waitFor();
-    await page.getByText("Line 2 stops the preview. This is the cluster from before it.").waitFor();
+    await page.getByText("Line 2 has an error. This is the result of the last valid values.").waitFor();
+    await page.getByText("Out of date").waitFor();
     await page.locator('[data-code="RMQ011"]').waitFor();
     await shot(page, "stale");
     await page.getByRole("button", { name: "Go to line 2" }).click();
@@ -60,9 +61,44 @@ export const tests = {
     await page.getByRole("status").filter({ hasText: "1 error" }).waitFor({ state: "attached" });
   },
 
+  "slow work is shown, and dims the old result": async ({ serve, open }) => {
+    const hold = () => {
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (message, transfer) {
+        if (message.request?.includes("slow")) window.release = () => post.call(this, message, transfer);
+        else post.call(this, message, transfer);
+      };
+    };
+    const { page } = await open((await serve()).url, { prepare: (page) => page.addInitScript(hold) });
+    await fresh(page);
+    const working = page.getByText("Working …");
+    assert.equal(await working.isVisible(), false);
+    await paste(page, YAML, "# slow\n");
+    await working.waitFor();
+    await page.waitForFunction(() => ["#panel", ".counts"].every((part) => getComputedStyle(document.querySelector(part)).opacity < 0.5));
+    await page.evaluate(() => window.release());
+    await working.waitFor({ state: "hidden" });
+  },
+
+  "help on hover and in completions shows code without backticks": async ({ serve, open }) => {
+    const { page } = await open((await serve()).url);
+    const hasCode = async (tooltip) => {
+      await page.locator(`${tooltip} code`).first().waitFor();
+      assert.doesNotMatch(await page.locator(tooltip).innerText(), /`/);
+    };
+    await paste(page, YAML, "brokr: 1\n\n\nmode: controller\n");
+    await page.locator(".cm-lintRange-error").hover();
+    await hasCode(".cm-diagnostic");
+    await page.locator(".cm-line span", { hasText: /^mode$/ }).hover();
+    await hasCode(".cm-hover");
+    await paste(page, YAML, "mod");
+    await page.keyboard.press("Control+Space");
+    await hasCode(".cm-completionInfo");
+  },
+
   "a finding speaks Chinese to those who do": async ({ serve, open }) => {
     const { page } = await open((await serve()).url, { locale: "zh-CN" });
-    await begin(page);
+    await fresh(page);
     await paste(page, "YAML 形式的 values", "broker:\n  replicas: three\n");
     await page.locator('[data-code="RMQ011"]').getByText(/^broker.replicas 是字符串，应为整数。 ?写整数。$/).waitFor();
   },
@@ -71,7 +107,7 @@ export const tests = {
     const one = await open((await serve()).url);
     const { page } = one;
     await page.exposeFunction("attacked", () => assert.fail("a script of the text ran"));
-    await begin(page);
+    await fresh(page);
     const attack = "</script><img src=x onerror=attacked()><script>attacked()</script>";
     await paste(page, YAML, `timezone: "${attack}"\nbroker:\n  config:\n    "${attack}": "${attack}"\n`);
     await page.locator('#panel[data-state="stale"]').waitFor();
@@ -89,7 +125,7 @@ export const tests = {
 
   "a link that was cut says so": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await page.getByRole("button", { name: "Share" }).click();
     await page.waitForFunction(() => location.hash.startsWith("#s="));
     const link = page.url();
@@ -98,13 +134,13 @@ export const tests = {
     for (const address of [link.slice(0, -40), `${link.split("#")[0]}#s=%%%`, `${link.split("#")[0]}#s=${bomb}`]) {
       const other = await open(address);
       await other.page.getByRole("alert").filter({ hasText: "The link cannot be read" }).waitFor();
-      await begin(other.page);
+      await fresh(other.page);
     }
   },
 
   "five megabytes are taken, and refused where they are values": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await paste(page, YAML, `# ${"x".repeat(98)}\n`.repeat(52_000));
     await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 30_000 });
     await page.getByRole("button", { name: "Your manifests" }).click();
@@ -125,7 +161,7 @@ export const tests = {
     isBroken = false;
     await page.getByRole("button", { name: "Try again" }).click();
     await page.getByRole("alert").waitFor({ state: "detached" });
-    await begin(page);
+    await fresh(page);
   },
 
   "what a tab needs comes when it is opened, and without it the rest goes on": async ({ serve, open, shot }) => {
@@ -134,21 +170,21 @@ export const tests = {
     const modules = () => new Set(server.requests.filter((path) => path.endsWith(".wasm"))).size;
     const one = await open(server.url);
     const { page } = one;
-    await begin(page);
+    await fresh(page);
     assert.equal(modules(), 1);
     one.expected = [/404/, /wasm/i];
     isBroken = true;
-    await tab(page, "DNS");
+    await tab(page, "CoreDNS");
     await page.getByRole("alert").filter({ hasText: "rmq could not be loaded" }).waitFor();
     await shot(page, "incomplete");
     await tab(page, "Manifests");
     await paste(page, YAML, "broker:\n  groups: 2\n");
     await page.getByRole("button", { name: /StatefulSet rocketmq-broker-g1/ }).waitFor();
     isBroken = false;
-    await tab(page, "DNS");
+    await tab(page, "CoreDNS");
     await page.getByRole("button", { name: "Try again" }).click();
     await page.getByRole("alert").waitFor({ state: "detached" });
-    await page.getByText("there is no name to resolve").waitFor();
+    await page.getByText("These values need no DNS entries").waitFor();
     assert.equal(modules(), 2);
   },
 
@@ -181,7 +217,7 @@ export const tests = {
       return { status: 200, body: trap + readFileSync(join(site, path), "utf8") };
     });
     const { page } = await open(server.url);
-    await begin(page);
+    await fresh(page);
     for (const word of ["trap me", "trap me: memory"]) {
       await paste(page, YAML, `# ${word}\nmode: dledger\n`);
       await page.getByText("rmq stopped and was started again").waitFor();

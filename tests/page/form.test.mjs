@@ -1,13 +1,13 @@
 // Every kind of control, by the text that it makes.
 import assert from "node:assert/strict";
-import { begin, fresh, paste, values, view, waitFor } from "./user.mjs";
+import { fresh, paste, values, view, waitFor } from "./user.mjs";
 
 const YAML = "Values as YAML";
 const TEXT = "# my cluster\nversion: 4.9.7 # pinned\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
 
 async function opened({ serve, open }) {
   const { page } = await open((await serve()).url);
-  await begin(page);
+  await fresh(page);
   await write(page, TEXT);
   return page;
 }

@@ -25,8 +25,10 @@ async function until(page, key, wanted, most = 400) {
 export const tests = {
   "from the questions to a finding and the page of its rule": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await page.getByRole("radio").first().waitFor();
-    await until(page, "Tab", /input Only programs in the same/);
+    await fresh(page);
+    await until(page, "Tab", /button Start from questions/);
+    await page.keyboard.press("Enter");
+    await until(page, "Tab", /input Only clients in the same/);
     await page.keyboard.press("ArrowDown");
     await until(page, "Tab", /button Show me the cluster/);
     await page.keyboard.press("Enter");
@@ -36,14 +38,15 @@ export const tests = {
     // The editor takes what is typed, and lets go.
     await until(page, "Shift+Tab", /textbox Values as YAML/);
     await page.keyboard.press("Control+Home");
-    await page.keyboard.type("# typed\n");
-    assert.match(await values(page), /^# typed\n/);
+    await page.keyboard.type("namesrv: {replicas: 1}\n");
+    assert.match(await values(page), /^namesrv: \{replicas: 1\}\n/);
+    await page.locator('[data-code="RMQ201"]').waitFor();
     await page.keyboard.press("Escape");
     await page.keyboard.press("Tab");
     assert.doesNotMatch(await focused(page), /Values as YAML/, "the editor is a trap");
 
-    await until(page, "Tab", /^tab Map/);
-    for (const name of ["Manifests", "DNS", "Connect", "Change", "Install"]) {
+    await until(page, "Tab", /^tab Manifests/);
+    for (const name of ["CoreDNS", "Map", "Connect", "Plan", "Install"]) {
       await page.keyboard.press("ArrowRight");
       assert.match(await focused(page), new RegExp(`^tab ${name}`));
     }
@@ -51,8 +54,8 @@ export const tests = {
     // The note stands under its line, behind the text in which it is.
     await until(page, "Shift+Tab", /^button Why/);
     await page.keyboard.press("Enter");
-    const dialog = page.getByRole("dialog", { name: "About RMQ501" });
-    await dialog.getByRole("heading", { name: "RMQ501 unpinned-address" }).waitFor();
+    const dialog = page.getByRole("dialog", { name: "About RMQ201" });
+    await dialog.getByRole("heading", { name: /^RMQ201/ }).waitFor();
     await page.keyboard.press("Escape");
     await dialog.waitFor({ state: "detached" });
     assert.match(await focused(page), /^button Why/, "the focus does not come back");
@@ -60,7 +63,6 @@ export const tests = {
 
   "the focus goes round every part and is caught by none": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await page.getByRole("button", { name: "Show me the cluster" }).click();
     await fresh(page);
     for (const mode of ["Cluster", "Your manifests"]) {
       await page.getByRole("button", { name: mode, exact: true }).click();
@@ -83,7 +85,6 @@ export const tests = {
 
   "findings are said once the typing pauses": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await page.getByRole("button", { name: "Show me the cluster" }).click();
     await fresh(page);
     await page.evaluate(() => {
       window.said = [];

@@ -1,9 +1,10 @@
-// Every tab in both languages and themes: no violation of the rules for accessibility, and a screenshot to look at.
+// Every tab has no accessibility violation, and gets a screenshot. Labels depend on the language and contrast on the
+// theme, so two runs cover both.
 import assert from "node:assert/strict";
 import { AXE } from "./browser.mjs";
-import { begin, fresh, paste } from "./user.mjs";
+import { fresh, paste, textOf } from "./user.mjs";
 
-const TABS = { cluster: ["map", "manifests", "dns", "connect", "install"], "post-render": ["map", "connect", "changes", "report"] };
+const TABS = { cluster: ["manifests", "dns", "map", "connect", "plan", "install"], "post-render": ["map", "connect", "changes", "report"] };
 
 /** Returns what axe-core finds, each with the place. */
 async function violations(page) {
@@ -17,10 +18,14 @@ async function look({ serve, open, shot }, locale, colorScheme) {
   // axe is put into the page by the test: the page's own policy has nothing to say about it.
   const { page } = await open((await serve()).url, { locale, colorScheme, bypassCSP: true });
   const name = (what) => `${what}-${locale.slice(0, 2)}-${colorScheme}`;
-  await page.getByRole("radio").first().waitFor();
-  const found = (await violations(page)).map((line) => `start: ${line}`);
-  await shot(page, name("start"));
-  await begin(page, [locale.startsWith("zh") ? "还有集群外的程序，且能直接访问这些机器" : "Also programs outside that can reach the machines"]);
+  await page.getByRole("button", { name: locale.startsWith("zh") ? "从问答开始" : "Start from questions" }).click();
+  await page.locator('[value="balancers"]').check();
+  const found = (await violations(page)).map((line) => `questions: ${line}`);
+  await shot(page, name("questions"));
+  await page.goBack();
+  // Without its local volumes, the opening example has a warning.
+  const label = locale.startsWith("zh") ? "YAML 形式的 values" : "Values as YAML";
+  await paste(page, label, (await textOf(page, label)).split("\nbroker:")[0]);
   for (const [mode, tabs] of Object.entries(TABS)) {
     if (mode === "post-render") {
       await page.getByRole("button", { name: locale.startsWith("zh") ? "已有的清单" : "Your manifests" }).click();
@@ -30,7 +35,7 @@ async function look({ serve, open, shot }, locale, colorScheme) {
     for (const tab of tabs) {
       await page.locator(`#tab-${tab}`).click();
       await fresh(page);
-      await page.waitForTimeout(450);
+      await page.locator(".input-place .note").first().waitFor();
       found.push(...(await violations(page)).map((line) => `${mode} ${tab}: ${line}`));
       await shot(page, name(`${mode}-${tab}`));
     }
@@ -52,7 +57,5 @@ async function look({ serve, open, shot }, locale, colorScheme) {
 
 export const tests = {
   "English, light": (tools) => look(tools, "en-US", "light"),
-  "English, dark": (tools) => look(tools, "en-US", "dark"),
-  "Chinese, light": (tools) => look(tools, "zh-CN", "light"),
   "Chinese, dark": (tools) => look(tools, "zh-CN", "dark"),
 };

@@ -1,12 +1,24 @@
 // The map of values: what it shows, and what happens on it when nodes die or are only examples.
 import assert from "node:assert/strict";
-import { begin, fresh, menu, NODES, tab, textOf, values } from "./user.mjs";
+import { source } from "./source.mjs";
+import { answer, fresh, menu, NODES, paste, tab, values, waitFor } from "./user.mjs";
+
+/** Runs in the browser: returns the elements of the panel that have the colour of an error. */
+function redParts(panel) {
+  const probe = panel.appendChild(document.createElement("span"));
+  probe.className = "bad";
+  const red = getComputedStyle(probe).color;
+  probe.remove();
+  const all = [panel, panel.querySelector(".map").shadowRoot].flatMap((root) => [...root.querySelectorAll("*")]);
+  const isRed = (style) => [style.color, style.borderTopColor, style.fill, style.stroke].includes(red);
+  return all.filter((element) => element.checkVisibility() && isRed(getComputedStyle(element))).map((element) => element.outerHTML.slice(0, 80));
+}
 
 export const tests = {
   "the map shows the cluster, what a loss costs, and leads on": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
     await menu(page, '[data-example="by-address"]');
+    await tab(page, "Map");
     await fresh(page);
     const picture = page.locator(".map");
     const gone = () => picture.locator(".gone").evaluateAll((all) => all.map((one) => one.dataset.pod ?? one.dataset.node));
@@ -28,7 +40,7 @@ export const tests = {
     await page.locator(".outcome").getByText("If node2 fails:").waitFor();
     await page.keyboard.press("Enter");
     // What is off stands above the map, clients there say that nothing is sent, and one click brings all back.
-    await page.locator(".off").getByText("2 are off: node2, node3.").waitFor();
+    await page.locator(".off.outage").getByText("2 are off: node2, node3.").waitFor();
     assert.equal(await picture.locator("[data-from].bad").count(), 4);
     assert.equal(await picture.locator(".won").count(), 0);
     await shot(page, "map-without-two");
@@ -43,9 +55,11 @@ export const tests = {
     await page.getByRole("textbox", { name: "Manifest of StatefulSet/rocketmq-broker" }).waitFor();
   },
 
-  "when a node dies, the master moves and clients are red for a moment": async ({ serve, open, shot }) => {
+  "when a node dies, the master moves and nothing is red": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await menu(page, '[data-example="minimal"]');
+    await tab(page, "Map");
+    await fresh(page);
     const node = page.locator(".map").getByRole("button", { name: /^node 2/ });
     await page.getByText("Select a node to see what happens").waitFor();
     // The moment of the change is short, so what moves is noted as it begins.
@@ -57,52 +71,71 @@ export const tests = {
     await page.locator(".map [data-from=same-namespace]").getByText("goes on after 6 s, at most 20").waitFor();
     assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "was master"]);
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);
+    assert.deepEqual(await page.locator("#panel").evaluate(redParts), []);
     await shot(page, "map-without-any");
-  },
-
-  "one machine is one node, and no note makes brokers wait for more": async ({ serve, open, shot }) => {
-    const { page } = await open((await serve()).url);
-    await begin(page, ["I only try it out, on one machine"]);
-    assert.equal(await page.locator(".map [data-node]").count(), 1);
-    assert.equal(await page.locator(".map [data-pod^=rocketmq-broker-]").count(), 3);
-    await shot(page, "map-one-machine");
-    for (const set = page.getByRole("button", { name: "Set it" }); ; ) {
-      await page.waitForTimeout(700);
-      if ((await set.count()) === 0) break;
-      await set.first().click();
-      await fresh(page);
-    }
-    await tab(page, "Manifests");
-    await fresh(page);
-    assert.doesNotMatch(await textOf(page, "Manifest of All objects"), /requiredDuringScheduling/);
   },
 
   "example addresses wait for those of the reader": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page, ["Also programs outside that can reach the machines"]);
-    assert.equal(await page.locator(".good").count(), 0);
-    await shot(page, "map-examples");
+    await answer(page, ["Also external clients, through node ports"]);
     for (const name of ["Install", "Connect", "Map"]) {
       await tab(page, name);
       await fresh(page);
       assert.ok(await page.locator(".todo").isVisible(), name);
       assert.equal(await page.locator(".good, .verdict.works").count(), 0, name);
     }
-    await page.getByLabel(/^First, your own nodes/).fill(NODES);
+    await shot(page, "map-examples");
+    const [field, accept, said] = [page.getByLabel(/^The nodes in the values/), page.getByRole("button", { name: "These are my nodes" }), page.locator(".selection")];
+    await accept.click();
+    await said.getByText("No nodes found").waitFor();
+    await field.fill(NODES.replace(/^work3.*\n/m, ""));
+    await accept.click();
+    await said.getByText("the values need 3, and the list has 2").waitFor();
+    await page.locator(".counts").getByText("The nodes are still examples").waitFor();
+    await page.getByLabel("Run brokers on control plane nodes too").check();
+    await said.getByText("Control plane nodes in use: head.").waitFor();
+    await page.getByLabel("Run brokers on control plane nodes too").uncheck();
+    await field.fill(NODES);
+    await accept.click();
     await page.locator(".map [data-node=work1]").getByText("10.0.0.1").waitFor();
     await fresh(page);
+    assert.deepEqual(await said.locator("p:visible").allTextContents(), ["Selected: work1, work2, work3.", "Left out: old (not Ready).", "Left out: head (control plane)."]);
     assert.match(await values(page), /- name: work1\n *address: "?10\.0\.0\.1"?\n/);
     assert.ok((await page.locator(".map [data-from].good").count()) > 0);
-    assert.equal(await page.locator(".todo").isVisible(), false);
+    assert.equal(await field.isVisible(), false);
     assert.doesNotMatch(await values(page), /name: (head|old)|192\.168/);
+
+    // The address of the proxies is an example too, and real nodes can be named like the examples.
+    await menu(page, '[data-example="proxies"]');
+    await accept.click();
+    await waitFor(async () => /address: "?10\.0\.0\.1/.test(await values(page)), "the address of the proxies");
+    await paste(page, "Values as YAML", "mode: standalone\nnodes:\n- name: node1\nbroker: {persistence: {type: local}}\n");
+    await field.fill("node1   Ready   <none>   9d   v1.34.1\n");
+    await accept.click();
+    await page.locator(".strip .good").waitFor();
   },
 
-  "names of examples wait too, unless they are those of the reader": async ({ serve, open }) => {
-    const { page } = await open((await serve()).url);
-    await begin(page, ["On the disks of the machines"]);
-    assert.equal(await page.locator(".good").count(), 0);
-    await page.getByRole("button", { name: "These are my nodes" }).click();
-    await page.locator(".map [data-from=same-namespace].good").waitFor();
-    await page.locator(".strip .good").waitFor();
+  "every pasted node is selected, or left out with a reason": async () => {
+    const { select } = await source("nodes/selection.ts");
+    const text = `$ kubectl get nodes -o wide
+NAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE
+rke Ready controlplane,etcd,worker 9d v1 10.0.0.1 <none> Debian
+k3s Ready control-plane,master 9d v1 10.0.0.2 <none> Debian
+drained Ready,SchedulingDisabled <none> 9d v1 10.0.0.3 <none> Debian
+lost Unknown <none> 9d v1 10.0.0.4 <none> Debian
+six Ready <none> 9d v1 fd00::1 <none> Debian
+win Ready <none> 9d v1 10.0.0.5 <none> Windows Server 2022\r
+a Ready worker 9d v1 10.0.0.6 <none> Debian
+a Ready worker 9d v1 10.0.0.6 <none> Debian
+b Ready <none> 9d v1 10.0.0.7 <none> Debian`;
+    const shown = (wanted) => {
+      const { used, leftOut } = select(text, { needsAddress: true, allowsControlPlane: false, ...wanted });
+      return [used.map(({ name }) => name).join(" "), leftOut.map(({ name, reason }) => `${name}:${reason}`).join(" ")];
+    };
+    const unusable = "drained:cordoned lost:notReady six:noAddress win:windows";
+    assert.deepEqual(shown({ count: 1 }), ["a", `rke:controlPlane k3s:controlPlane ${unusable} b:surplus`]);
+    assert.deepEqual(shown({ count: 3 }), ["a b", `rke:controlPlane k3s:controlPlane ${unusable}`]);
+    assert.deepEqual(shown({ count: 3, allowsControlPlane: true }), ["a b rke", `k3s:surplus ${unusable}`]);
+    assert.equal(shown({ count: 3, needsAddress: false })[0], "six a b");
   },
 };

@@ -4,12 +4,12 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
-import { begin, downloaded, fresh, menu, tab } from "./user.mjs";
+import { downloaded, fresh, menu, tab } from "./user.mjs";
 
 export const tests = {
   "every preset": async ({ serve, open, rmq }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await tab(page, "Install");
     const names = readdirSync(join(ROOT, "examples")).filter((name) => name.endsWith(".yaml"));
     assert.ok(names.length >= 6);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { begin } from "./user.mjs";
+import { fresh } from "./user.mjs";
 
 const SITE =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; worker-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
@@ -48,7 +48,7 @@ export const tests = {
   "the site has exactly this policy, and it holds": async ({ serve, open }) => {
     const one = await open((await serve()).url);
     one.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
-    await begin(one.page);
+    await fresh(one.page);
     assert.equal(await policyOf(one.page), SITE);
     assert.deepEqual(await attack(one.page), []);
   },
@@ -56,7 +56,7 @@ export const tests = {
   "the one file has its own, and it holds": async ({ file, open }) => {
     const one = await open(pathToFileURL(file).href);
     one.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
-    await begin(one.page);
+    await fresh(one.page);
     assert.match(await policyOf(one.page), FILE);
     assert.deepEqual(await attack(one.page), []);
   },
@@ -83,7 +83,7 @@ export const tests = {
 
   "the site works under the same policy as a header": async ({ serve, open }) => {
     const server = await serve(undefined, () => null, { "content-security-policy": SITE });
-    await begin((await open(server.url)).page);
+    await fresh((await open(server.url)).page);
   },
 
   "the one file without 'wasm-unsafe-eval' says what forbids it to work": async ({ serve, open, file }) => {

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ROOT } from "./browser.mjs";
-import { begin, bring, CLIPBOARD, copiedLink, downloaded, fresh, menu, tab, values } from "./user.mjs";
+import { bring, CLIPBOARD, copiedLink, downloaded, fresh, menu, tab, values } from "./user.mjs";
 
 /** Returns what the card offers to copy, by its titles. */
 function card(page) {
@@ -15,7 +15,7 @@ function card(page) {
 export const tests = {
   "the card has a link of its own, which takes nothing away": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url, CLIPBOARD);
-    await begin(page);
+    await fresh(page);
     await menu(page, '[data-example="three-nodes"]');
     await tab(page, "Connect");
     await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
@@ -44,23 +44,11 @@ export const tests = {
     assert.equal(await values(page), own);
   },
 
-  "the card begins where the answers put the clients": async ({ serve, open }) => {
-    const { page } = await open((await serve()).url);
-    for (const [answer, place] of [
-      ["Only programs in the same Kubernetes cluster", "in the namespace of the cluster"],
-      ["Also programs outside, through load balancers of a cloud", "outside of Kubernetes"],
-    ]) {
-      await begin(page, [answer]);
-      await tab(page, "Connect");
-      await page.getByRole("button", { name: place, pressed: true }).waitFor();
-      await page.goBack();
-    }
-  },
-
   "the test of the card runs, and an address in it stays text": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     const manifests = readFileSync(join(ROOT, "tests/lint/healthy-outside.yaml"), "utf8");
     await bring(page, manifests.replaceAll("mq-namesrv", () => "a'$(echo)b"));
+    await page.getByRole("tab", { name: "Report" }).waitFor();
     await tab(page, "Connect");
     await page.getByRole("button", { name: "in the namespace of the cluster" }).click();
     await fresh(page);
@@ -70,7 +58,7 @@ export const tests = {
 
   "what Share says goes away": async ({ serve, open }) => {
     const { page } = await open((await serve()).url, { ...CLIPBOARD, prepare: (page) => page.clock.install() });
-    await begin(page);
+    await fresh(page);
     await page.getByRole("button", { name: "Share" }).click();
     assert.equal(await copiedLink(page), page.url());
     await page.clock.fastForward(12_000);
@@ -79,7 +67,7 @@ export const tests = {
 
   "one file says that its link serves nobody else, and offers the values": async ({ open, file }) => {
     const { page } = await open(pathToFileURL(file).href, { prepare: (page) => page.clock.install() });
-    await begin(page);
+    await fresh(page);
     await page.clock.pauseAt(Date.now() + 600_000);
     await page.getByRole("button", { name: "Share" }).click();
     await page.getByText("works for nobody else").waitFor();

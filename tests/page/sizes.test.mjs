@@ -1,16 +1,18 @@
 // Narrow screens, paper, and large letters.
 import assert from "node:assert/strict";
-import { begin, fresh, tab, TELEPHONE, textOf } from "./user.mjs";
+import { fresh, tab, TELEPHONE, textOf } from "./user.mjs";
 
-const TABS = ["Values", "Map", "Manifests", "DNS", "Connect", "Change", "Install"];
+const TABS = ["Values", "Manifests", "CoreDNS", "Map", "Connect", "Plan", "Install"];
 
 export const tests = {
   "a telephone": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url, TELEPHONE);
-    await page.getByRole("radio").first().waitFor();
-    await fits(page, "start");
-    await shot(page, "telephone-start");
-    await begin(page);
+    await tab(page, "Values");
+    await page.getByRole("button", { name: "Start from questions" }).click();
+    await page.getByLabel("through load balancers").check();
+    await fits(page, "questions");
+    await shot(page, "telephone-questions");
+    await page.getByRole("button", { name: "Cancel" }).click();
     for (const name of TABS) {
       await tab(page, name);
       if (name !== "Values") await fresh(page);
@@ -26,7 +28,7 @@ export const tests = {
 
   "paper holds the whole manifest and nothing that is only for the screen": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await tab(page, "Manifests");
     await page.getByRole("button", { name: "StatefulSet rocketmq-broker", exact: true }).click();
     await fresh(page);
@@ -48,7 +50,7 @@ export const tests = {
 
   "letters twice as large": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url, { viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
-    await begin(page);
+    await fresh(page);
     await fits(page, "twice as large");
     await shot(page, "large");
   },

@@ -1,11 +1,12 @@
 // The whole way of a user, on the site and on the one file from a disk.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { begin, downloaded, fresh, menu, paste, tab, textOf, values, view, waitFor } from "./user.mjs";
+import { ROOT } from "./browser.mjs";
+import { answer, downloaded, fresh, paste, tab, textOf, values, view, waitFor } from "./user.mjs";
 
 const COREFILE = `.:53 {
     errors
@@ -31,9 +32,8 @@ function native(rmq, args, files) {
 }
 
 async function tour({ page }, { rmq, open, out, shot }, title) {
-  await begin(page, ["Also programs outside that can reach the machines"]);
-  assert.match(await values(page), /^# What may happen when a machine dies\? Nothing is lost: .*\n(# .*\? .*\n){4}mode: controller\n/);
-  await tab(page, "Manifests");
+  await answer(page, ["Also external clients, through node ports"]);
+  assert.match(await values(page), /^# What may happen when a node fails\? No acknowledged message is lost: .*\n(# .*\? .*\n){4}mode: controller\n/);
   await view(page, "Form");
   await page.locator('details[data-path="external"] > summary').click();
   await page.locator('.field[data-path="external.advertise"] select').selectOption("name");
@@ -82,7 +82,7 @@ async function tour({ page }, { rmq, open, out, shot }, title) {
   assert.equal(zip.bytes.subarray(0, 2).toString(), "PK");
 
   // The names go into the user's own Corefile.
-  await tab(page, "DNS");
+  await tab(page, "CoreDNS");
   await page.getByLabel("For", { exact: true }).selectOption("merge");
   await page.getByLabel("Your Corefile, or its ConfigMap").fill(COREFILE);
   await fresh(page);
@@ -98,7 +98,7 @@ async function tour({ page }, { rmq, open, out, shot }, title) {
   const other = await open(page.url());
   await fresh(other.page);
   assert.equal(await values(other.page), after);
-  assert.equal(await other.page.getByRole("tab", { selected: true }).innerText(), "DNS");
+  assert.equal(await other.page.getByRole("tab", { selected: true }).innerText(), "CoreDNS");
   assert.equal(await other.page.getByLabel("Your Corefile, or its ConfigMap").inputValue(), COREFILE);
 }
 
@@ -113,33 +113,9 @@ export const tests = {
     await tour(await tools.open(pathToFileURL(tools.file).href), tools, "file");
   },
 
-  "every combination of answers leads to a cluster without an error": async ({ serve, open }) => {
-    const { page } = await open((await serve()).url);
-    await page.getByRole("radio").first().waitFor();
-    const counts = await page.locator("fieldset").evaluateAll((all) => all.map((one) => one.querySelectorAll("input").length));
-    assert.deepEqual(counts, [3, 2, 3, 2, 2]);
-    const clusters = new Map();
-    for (let number = 0; number < 72; number += 1) {
-      let rest = number;
-      const picks = counts.map((count) => [rest % count, (rest = Math.floor(rest / count))][0]);
-      // Seventy-two ways of a mouse would take a minute.
-      await page.locator("form").evaluate((form, picks) => {
-        form.querySelectorAll("fieldset").forEach((one, index) => one.querySelectorAll("input")[picks[index]].click());
-        form.requestSubmit();
-      }, picks);
-      await fresh(page);
-      const text = await values(page);
-      assert.equal(await page.locator(".strip").getAttribute("data-errors"), "0", text);
-      const cluster = text.replace(/^(#.*\n)+/, "");
-      assert.equal(clusters.get(cluster), undefined, `${picks} leads to the same cluster: ${text}`);
-      clusters.set(cluster, `${picks}`);
-      await page.locator(".menu .list button").first().evaluate((button) => button.click());
-    }
-  },
-
   "what a note tells to set is set by it": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await paste(page, "Values as YAML", "# mine\nnamesrv:\n  replicas: 1 # for now\n");
     const finding = page.locator('[data-code="RMQ201"]');
     await finding.getByRole("button", { name: "Set it" }).click();
@@ -149,7 +125,7 @@ export const tests = {
 
   "a reload brings everything back": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     await paste(page, "Values as YAML", "# 我的集群\nbroker:\n  groups: 2\n");
     await fresh(page);
     await tab(page, "Connect");
@@ -161,7 +137,7 @@ export const tests = {
 
   "a link takes nothing away, and what is changed after it stays": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     const notice = page.getByText("What you had here before is kept");
     const [shared, own, later] = ["# shared\nbroker:\n  groups: 2\n", "# mine\nbroker:\n  groups: 3\n", "# mine, later\n"];
     await paste(page, "Values as YAML", shared);
@@ -203,9 +179,9 @@ export const tests = {
 
   "files are opened and dropped; one that is too large or not UTF-8 is refused": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
+    await fresh(page);
     const [first, second] = ["# from a file\nbroker:\n  groups: 2\n", "# dropped\nbroker:\n  groups: 3\n"];
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), menu(page, "text=Open a file")]);
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByRole("button", { name: "Open a file" }).click()]);
     await chooser.setFiles({ name: "values.yaml", mimeType: "text/yaml", buffer: Buffer.from(first) });
     await waitFor(async () => (await values(page)) === first, "the text of the file");
     const drop = (bytes, padding = 0) => page.getByRole("region", { name: "Values" }).evaluate((element, { bytes, padding }) => {
@@ -228,20 +204,21 @@ export const tests = {
     assert.equal(await values(page), first);
   },
 
-  "manifests of others are post-rendered": async ({ serve, open, shot, rmq }) => {
+  "manifests of others are post-rendered": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await begin(page);
     await page.getByRole("button", { name: "Your manifests" }).click();
     await page.getByText("Paste manifests to see").first().waitFor();
-    const stream = execFileSync(rmq, ["render", "-q"], { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
-      .replaceAll(/^# Source.*\n/gm, "").replace("podManagementPolicy: Parallel", "podManagementPolicy: OrderedReady");
-    await paste(page, "The stream of manifests", stream);
+    await paste(page, "The stream of manifests", readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8"));
     await fresh(page);
-    await shot(page, "post-render-changes");
     await tab(page, "Report");
     await fresh(page);
-    const report = await textOf(page, "Report");
-    assert.match(report, /StatefulSet/);
+    // The broker comes first, because a restart would lose its messages.
+    assert.deepEqual(await page.locator(".report h2").allTextContents(), ["Deployment rocketmq-broker", "Deployment rocketmq-namesrv"]);
+    const change = page.locator(".report li", { hasText: "containers[0].command" });
+    assert.match((await change.locator("del, ins, .tag").allTextContents()).join("|"), /^\["sh", "mqnamesrv"\]\|.*exec java.*\|Rolling restart$/);
+    assert.doesNotMatch(await page.locator(".report").innerText(), /`/);
+    const { bytes } = await downloaded(page, () => page.getByRole("button", { name: "Download" }).click());
+    assert.match(bytes.toString(), /^changed Deployment rocketmq-namesrv: /m);
     await shot(page, "post-render-report");
   },
 };

@@ -17,9 +17,10 @@ export async function fresh(page) {
   await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 20_000 });
 }
 
-/** Begins with the answers to the questions; without any, with those that are ticked. */
-export async function begin(page, answers = []) {
-  for (const answer of answers) await page.getByLabel(answer, { exact: true }).check();
+/** Opens the questions, selects these answers, and submits them. */
+export async function answer(page, answers = []) {
+  await page.getByRole("button", { name: /^(Start from questions|从问答开始)$/ }).click();
+  for (const label of answers) await page.getByLabel(label, { exact: true }).check();
   await page.getByRole("button", { name: /Show me the cluster|生成集群配置/ }).click();
   await fresh(page);
 }
@@ -58,7 +59,7 @@ export async function paste(page, label, text) {
   await pasteInto(editor, text);
 }
 
-/** Pastes a text into the box of the first screen. */
+/** Pastes a text into the box below the values. */
 export function bring(page, text) {
   return pasteInto(page.locator(".box textarea"), text);
 }

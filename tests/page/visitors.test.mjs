@@ -16,24 +16,27 @@ async function visit({ serve, open }, options = {}) {
 export const tests = {
   "a beginner with one node gets manifests that need no other": async (tools) => {
     const { page, press, clicks } = await visit(tools, CLIPBOARD);
-    await press("I only try it out", "radio");
+    await press("Start from questions");
+    await press("Try it on one machine", "radio");
     await press("Show me the cluster");
     await press("Install", "tab");
     const { bytes } = await downloaded(page, () => press("Download manifests.yaml"));
     assert.doesNotMatch(bytes.toString(), /requiredDuringScheduling/);
     await page.locator(".command", { hasText: "kubectl apply" }).getByRole("button").click();
     await page.waitForFunction(async () => (await navigator.clipboard.readText()) === "kubectl apply --server-side -f manifests.yaml");
-    assert.equal(await clicks(), 5);
+    assert.equal(await clicks(), 6);
   },
 
   "an operator whose clients are outside gets manifests, and a link for a colleague": async (tools) => {
     const { page, press, clicks } = await visit(tools, CLIPBOARD);
-    await press("Also programs outside that can reach", "radio");
+    await press("Start from questions");
+    await press("through node ports", "radio");
     await press("Show me the cluster");
-    await press(/^First, your own nodes/, "textbox");
+    await press("Map", "tab");
+    await press(/^The nodes in the values/, "textbox");
     await page.keyboard.insertText(NODES);
+    await press("These are my nodes");
     await page.locator(".map [data-node=work3]").waitFor();
-    await press("Set it");
     await page.locator(".outcome p.good").waitFor();
     await press("Install", "tab");
     const { bytes } = await downloaded(page, () => press("Download manifests.yaml"));
@@ -45,16 +48,16 @@ export const tests = {
     await colleague.page.locator(".reach").getByText("10.0.0.1:30001;10.0.0.2:30002;10.0.0.3:30003").waitFor();
     await fresh(colleague.page);
     assert.match(await textOf(colleague.page, "Program"), /10\.0\.0\.1:30001/);
-    assert.equal(await clicks(), 8);
+    assert.equal(await clicks(), 10);
   },
 
   "an owner of another chart sees a fault at its line, and gets mended manifests": async (tools) => {
     const { page, press, clicks } = await visit(tools);
     const manifests = readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8");
-    await press(/^Do you have a cluster/, "textbox");
+    await press(/^Have a cluster/, "textbox");
     await bring(page, manifests);
-    await page.locator('.map [data-finding="RMQ327"]').first().click();
-    await page.locator('.values [data-code="RMQ327"]').first().waitFor();
+    await page.locator('.map [data-finding="RMQ601"]').click();
+    await page.locator('.values [data-code="RMQ601"]').first().waitFor();
     await press("See what rmq changes");
     await page.getByText("These are your manifests with the changes").waitFor();
     const { bytes } = await downloaded(page, () => press("Download"));
@@ -64,20 +67,21 @@ export const tests = {
 
   "a Chinese reader on a telephone lets a node die and gets the steps, all in Chinese": async (tools) => {
     const { page, press, clicks } = await visit(tools, { ...TELEPHONE, locale: "zh-CN" });
-    await press("生成集群配置");
-    await page.locator("#panel .map").getByRole("button", { name: /^节点 2/ }).click();
-    await page.locator(".off").getByText("节点 2 已关闭。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
+    await press("拓扑图", "tab");
+    await page.locator("#panel .map").getByRole("button", { name: /^node2/ }).click();
+    await page.locator(".off").getByText("node2 已关闭。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
     await tools.shot(page, "telephone-chinese");
     await press("安装", "tab");
     assert.equal((await downloaded(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");
     assert.equal(await clicks(), 4);
-    await page.goBack();
+    await press("Values", "tab");
     await bring(page, readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8"));
+    await page.locator("#tab-report").waitFor();
+    await press("拓扑图", "tab");
     await page.locator('.map [data-finding="RMQ601"] title', { hasText: /[\u4e00-\u9fff]/ }).first().waitFor({ state: "attached" });
     await press("报告", "tab");
-    await page.getByRole("textbox", { name: "报告" }).waitFor();
     await fresh(page);
-    const report = await textOf(page, "报告");
+    const report = await page.locator(".report").innerText();
     assert.match(report, /[\u4e00-\u9fff]/);
     assert.doesNotMatch(report, /\b(the|is|and)\b/);
   },

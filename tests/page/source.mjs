@@ -1,0 +1,11 @@
+// Imports modules of the page that need no browser, straight from their TypeScript.
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { ROOT } from "./browser.mjs";
+
+export async function source(path) {
+  const vite = createRequire(join(ROOT, "www/package.json")).resolve("vite");
+  const { runnerImport } = await import(pathToFileURL(vite).href);
+  return (await runnerImport(join(ROOT, "www/src", path))).module;
+}
