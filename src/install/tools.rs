@@ -8,6 +8,9 @@ use crate::settings::Said;
 /// The chart as a release has it, and as the page offers it.
 const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
+/// Where `cargo xtask install` puts the Helm 4 plugin. In the default directory, it would break the plugins of Helm 3.
+const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
+
 /// kubectl alone, with files that the page offers: a reader of the page may have no `rmq`.
 pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     let apply = |about, text: &str| step(Phase::Apply, about, &[], text);
@@ -25,15 +28,14 @@ pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     ]
 }
 
-/// Helm 3 takes a program as post-renderer. The kubectl plugin is on the `PATH`, so it serves as that program.
+/// Helm 3 takes a program as post-renderer.
 pub(super) fn helm3(release: &Release) -> Vec<Step> {
     let about = Said(
-        "Install the chart, or upgrade the release while all its brokers are ready. Every upgrade needs the post-renderer. \
-         `cargo xtask install` provides `kubectl-rmq`; with the native build, write `rmq` instead",
-        "安装 chart，或在所有 Broker 就绪时升级 release。每次升级都需要 post-renderer。\
-         `kubectl-rmq` 由 `cargo xtask install` 安装；使用原生版本时请改为 `rmq`",
+        "Install the chart, or upgrade the release while all its brokers are ready. \
+         `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
+        "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
     );
-    let install = upgrade(release, "--post-renderer kubectl-rmq --post-renderer-args post-render");
+    let install = upgrade(release, "--post-renderer rmq --post-renderer-args post-render");
     vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 
@@ -41,11 +43,14 @@ pub(super) fn helm3(release: &Release) -> Vec<Step> {
 pub(super) fn helm4(release: &Release) -> Vec<Step> {
     let about = Said(
         "Install the chart, or upgrade the release while all its brokers are ready. \
-         `cargo xtask install` provides the plugin `rmq-post-renderer`. Helm 4 hides its errors: read them in `report.txt`",
+         `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
+         Helm 4 hides its errors, so read them in `report.txt`",
         "安装 chart，或在所有 Broker 就绪时升级 release。\
-         插件 `rmq-post-renderer` 由 `cargo xtask install` 安装。Helm 4 不显示它的错误信息，请查看 `report.txt`",
+         `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中。\
+         Helm 4 不显示它的错误信息，请查看 `report.txt`",
     );
-    let install = format!("RMQ_REPORT=report.txt {}", upgrade(release, "--post-renderer rmq-post-renderer"));
+    let upgrade = upgrade(release, "--post-renderer rmq-post-renderer");
+    let install = format!("HELM_PLUGINS={HELM4_PLUGINS} RMQ_REPORT=report.txt {upgrade}");
     vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 

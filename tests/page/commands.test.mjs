@@ -8,7 +8,7 @@ import { ROOT } from "./browser.mjs";
 import { bring, downloaded, fresh, menu, paste, tab, values, waitFor } from "./user.mjs";
 
 /** The e2e scenario installs the Helm 4 plugin from its package, in place of `cargo xtask install`. */
-const PLUGIN = "helm plugin install ./rmq-post-renderer-*.tgz --verify=false";
+const PLUGIN = "HELM_PLUGINS=~/.local/share/rmq/helm4 helm plugin install ./rmq-post-renderer-*.tgz --verify=false";
 
 const WAYS = ["kubectl", "helm3", "helm4", "argocd"];
 

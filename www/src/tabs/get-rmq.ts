@@ -10,7 +10,7 @@ const STEPS: readonly (readonly [MessageKey, string])[] = [
   ["getPlugins", "cargo xtask install\nkubectl rmq version"],
   ["getUninstall", "cargo xtask uninstall"],
   ["getNative", "cargo install --path . --locked\nrmq version"],
-  ["getNativeHelm", "helm plugin install packaging/helm-4"],
+  ["getNativeHelm", "HELM_PLUGINS=~/.local/share/rmq/helm4 helm plugin install packaging/helm-4"],
 ];
 
 export function showHowToGet(context: Context): void {
