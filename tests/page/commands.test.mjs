@@ -7,8 +7,8 @@ import { inflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
 import { bring, downloaded, fresh, menu, paste, tab, values, waitFor } from "./user.mjs";
 
-/** The e2e scenario installs the Helm 4 plugin from its package, in place of `cargo xtask install`. */
-const PLUGIN = "HELM_PLUGINS=~/.local/share/rmq/helm4 helm plugin install ./rmq-post-renderer-*.tgz --verify=false";
+/** The e2e scenario unpacks the package of the Helm 4 plugin, in place of `cargo xtask install`. */
+const PLUGIN = "mkdir -p ~/.local/share/rmq/helm4 && tar -xzf rmq-post-renderer-*.tgz -C ~/.local/share/rmq/helm4";
 
 const WAYS = ["kubectl", "helm3", "helm4", "argocd"];
 

@@ -280,7 +280,7 @@ export const en = {
   getPlugins: "Build and install the WebAssembly plugins: `kubectl rmq`, `rmq`, and the post-renderer for Helm 3 and 4.",
   getUninstall: "To remove them:",
   getNative: "Alternatively, install the native `rmq`.",
-  getNativeHelm: "With the native `rmq`, Helm 4 also needs this plugin. Run the command with Helm 4.",
+  getNativeHelm: "With the native `rmq`, Helm 4 also needs its plugin:",
   coredns: "CoreDNS of the cluster",
   machines: "Machines outside",
   dnsWhere: "Where names must resolve",

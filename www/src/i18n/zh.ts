@@ -272,7 +272,7 @@ export const zh: Record<keyof typeof en, string> = {
   getPlugins: "构建并安装 WebAssembly 插件：`kubectl rmq`、`rmq`，以及 Helm 3 和 Helm 4 的 post-renderer。",
   getUninstall: "卸载：",
   getNative: "也可以改为安装原生的 `rmq`。",
-  getNativeHelm: "使用原生的 `rmq` 时，Helm 4 还需要以下插件。请用 Helm 4 运行此命令。",
+  getNativeHelm: "使用原生的 `rmq` 时，Helm 4 还需要安装插件：",
   coredns: "集群的 CoreDNS",
   machines: "集群外的机器",
   dnsWhere: "名称须在何处解析",

@@ -10,7 +10,7 @@ const STEPS: readonly (readonly [MessageKey, string])[] = [
   ["getPlugins", "cargo xtask install\nkubectl rmq version"],
   ["getUninstall", "cargo xtask uninstall"],
   ["getNative", "cargo install --path . --locked\nrmq version"],
-  ["getNativeHelm", "HELM_PLUGINS=~/.local/share/rmq/helm4 helm plugin install packaging/helm-4"],
+  ["getNativeHelm", "mkdir -p ~/.local/share/rmq/helm4\ncp -R packaging/helm-4 ~/.local/share/rmq/helm4"],
 ];
 
 export function showHowToGet(context: Context): void {
