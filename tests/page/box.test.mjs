@@ -135,14 +135,12 @@ export const tests = {
     await tab(page, "Connect");
     await page.getByText("This file does not tell").waitFor();
     const { items } = JSON.parse(execFileSync(rmq, ["render", "live", "-q", "-o", "json"], { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] }));
-    await tab(page, "Map");
     await again(page, `apiVersion: v1\nitems:\n${items.map((item) => `- ${JSON.stringify(item)}\n`).join("")}kind: List\n`);
     await page.locator(".map [data-pod=live-broker-2]").waitFor();
     await again(page, "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: chart}\nspec: {}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n");
     await page.locator(".map [data-pod=chart-broker-2]").waitFor();
     await tab(page, "Connect");
     await page.locator(".reach").getByText(/^chart-namesrv-0\./).waitFor();
-    await tab(page, "Map");
     await again(page, "broker:\n  size: {master: 1, replica: 0}\n  service: {port: 10911}\nnameserver: {replicaCount: 1}\ndashboard: {enabled: true}\ningress: {enabled: false}\n");
     await page.locator("#panel").getByText("This belongs to another Helm chart").waitFor();
     assert.equal(await page.locator(".good").count(), 0);

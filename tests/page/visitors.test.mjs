@@ -76,8 +76,6 @@ export const tests = {
     assert.equal(await clicks(), 4);
     await press("Values", "tab");
     await bring(page, readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8"));
-    await page.locator("#tab-report").waitFor();
-    await press("拓扑图", "tab");
     await page.locator('.map [data-finding="RMQ601"] title', { hasText: /[\u4e00-\u9fff]/ }).first().waitFor({ state: "attached" });
     await press("报告", "tab");
     await fresh(page);

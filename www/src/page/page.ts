@@ -137,6 +137,8 @@ export class Page {
     const mode = await modeFor(this.#engine, text);
     const before = this.#store.state;
     this.#put(text, mode, file === undefined ? { origin: "paste" } : { origin: "file", file });
+    // The first tab shows the findings of manifests. On a narrow screen it would stay behind the editor.
+    if (mode === "post-render" && before.mode !== mode) this.#store.update({ tab: INITIAL.tab });
     // Loading the same text again starts no new preview.
     if (!isOther(before, this.#store.state)) this.#result?.again();
   }
