@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ROOT } from "./browser.mjs";
-import { answer, downloaded, fresh, paste, tab, textOf, values, view, waitFor } from "./user.mjs";
+import { answer, downloaded, fresh, menu, paste, tab, textOf, values, view, waitFor } from "./user.mjs";
 
 const COREFILE = `.:53 {
     errors
@@ -123,7 +123,7 @@ export const tests = {
     assert.equal(await values(page), "# mine\nnamesrv:\n  replicas: 3 # for now\n");
   },
 
-  "a reload brings everything back": async ({ serve, open }) => {
+  "a reload brings everything back, and Start over the opening example": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await fresh(page);
     await paste(page, "Values as YAML", "# 我的集群\nbroker:\n  groups: 2\n");
@@ -133,6 +133,12 @@ export const tests = {
     await fresh(page);
     assert.equal(await values(page), "# 我的集群\nbroker:\n  groups: 2\n");
     assert.equal(await page.getByRole("tab", { selected: true }).innerText(), "Connect");
+    page.once("dialog", (dialog) => dialog.accept());
+    await menu(page, "text=Start over");
+    await page.getByRole("tab", { name: "Manifests", selected: true }).waitFor();
+    assert.match(await values(page), /^# Three replicas[^]*advertise: name/);
+    await page.getByRole("button", { name: "中文" }).click();
+    assert.match(await textOf(page, "YAML 形式的 values"), /^# 三副本/);
   },
 
   "a link takes nothing away, and what is changed after it stays": async ({ serve, open }) => {
