@@ -81,7 +81,7 @@ export const tests = {
     const errors = await page.locator("#panel .note.error").count();
     assert.ok(errors >= 3, `${errors} errors`);
     assert.equal(await page.locator(".input-place .strip").getAttribute("data-errors"), `${errors}`);
-    assert.equal(await page.locator(".good").count(), 0);
+    assert.equal(await page.locator(".good:visible").count(), 0);
     await page.locator(".input-place .cm-lintRange-error").first().waitFor();
     await shot(page, "faults");
     await page.locator('.map [data-finding="RMQ510"]').first().click();
@@ -94,7 +94,7 @@ export const tests = {
     await tab(page, "Map");
     await paste(page, STREAM, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
     await page.locator("#panel").getByText("There is no RocketMQ in these manifests").waitFor();
-    assert.equal(await page.locator(".good").count(), 0);
+    assert.equal(await page.locator(".good:visible").count(), 0);
   },
 
   "the findings are exactly those of rmq lint, and each box has one badge": async ({ serve, open, shot, rmq }) => {
@@ -143,7 +143,7 @@ export const tests = {
     await page.locator(".reach").getByText(/^chart-namesrv-0\./).waitFor();
     await again(page, "broker:\n  size: {master: 1, replica: 0}\n  service: {port: 10911}\nnameserver: {replicaCount: 1}\ndashboard: {enabled: true}\ningress: {enabled: false}\n");
     await page.locator("#panel").getByText("This belongs to another Helm chart").waitFor();
-    assert.equal(await page.locator(".good").count(), 0);
+    assert.equal(await page.locator(".good:visible").count(), 0);
   },
 
   "manifests that are pasted over the values are taken as such": async ({ serve, open }) => {

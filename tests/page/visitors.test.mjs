@@ -21,7 +21,8 @@ export const tests = {
     await press("Show me the cluster");
     await press("Install", "tab");
     const { bytes } = await downloaded(page, () => press("Download manifests.yaml"));
-    assert.doesNotMatch(bytes.toString(), /requiredDuringScheduling/);
+    // Two name servers, which can share a node, and one broker.
+    assert.deepEqual([...bytes.toString().matchAll(/^kind: StatefulSet$[^]*?^  replicas: (\d+)$/gm)].map(([, count]) => count), ["2", "1"]);
     await page.locator(".command", { hasText: "kubectl apply" }).getByRole("button").click();
     await page.waitForFunction(async () => (await navigator.clipboard.readText()) === "kubectl apply --server-side -f manifests.yaml");
     assert.equal(await clicks(), 6);
