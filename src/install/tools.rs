@@ -8,6 +8,9 @@ use crate::settings::Said;
 /// The chart as a release has it, and as the page offers it.
 const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
+/// Where `cargo xtask install` puts the Helm 4 plugin. In the default directory, it would break the plugins of Helm 3.
+const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
+
 /// kubectl alone, with files that the page offers: a reader of the page may have no `rmq`.
 pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     let apply = |about, text: &str| step(Phase::Apply, about, &[], text);
@@ -25,11 +28,12 @@ pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     ]
 }
 
-/// Helm 3 takes the path of a program as post-renderer.
+/// Helm 3 takes a program as post-renderer.
 pub(super) fn helm3(release: &Release) -> Vec<Step> {
     let about = Said(
-        "Install the chart, or bring the release up to date while all its brokers are ready. `rmq` must be on the path; every later upgrade needs the post-renderer again",
-        "安装 chart，或在所有 Broker 就绪时更新已有的 release。`rmq` 须在 PATH 中；以后每次升级都需要带上 post-renderer",
+        "Install the chart, or upgrade the release while all its brokers are ready. \
+         `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
+        "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
     );
     let install = upgrade(release, "--post-renderer rmq --post-renderer-args post-render");
     vec![step(Phase::Apply, about, &[], install), test(release)]
@@ -37,18 +41,17 @@ pub(super) fn helm3(release: &Release) -> Vec<Step> {
 
 /// Helm 4 takes the name of an installed plugin as post-renderer.
 pub(super) fn helm4(release: &Release) -> Vec<Step> {
-    let plugin = Said("Install the plugin, once", "安装插件，仅需一次");
-    let chart = Said(
-        "Install the chart, or bring the release up to date while all its brokers are ready. Helm 4 hides what a post-renderer says: a failure is told in the report",
-        "安装 chart，或在所有 Broker 就绪时更新已有的 release。Helm 4 不显示 post-renderer 的输出：失败原因写在报告里",
+    let about = Said(
+        "Install the chart, or upgrade the release while all its brokers are ready. \
+         `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
+         Helm 4 hides its errors, so read them in `report.txt`",
+        "安装 chart，或在所有 Broker 就绪时升级 release。\
+         `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中。\
+         Helm 4 不显示它的错误信息，请查看 `report.txt`",
     );
-    let archive = concat!(
-        "helm plugin install ./rmq-post-renderer-",
-        env!("CARGO_PKG_VERSION"),
-        "-linux-amd64.tgz --verify=false"
-    );
-    let install = format!("RMQ_REPORT=report.txt {}", upgrade(release, "--post-renderer rmq-post-renderer"));
-    vec![step(Phase::Apply, plugin, &[], archive), step(Phase::Apply, chart, &[], install), test(release)]
+    let upgrade = upgrade(release, "--post-renderer rmq-post-renderer");
+    let install = format!("HELM_PLUGINS={HELM4_PLUGINS} RMQ_REPORT=report.txt {upgrade}");
+    vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 
 /// Argo CD runs no post-renderer: it is given the manifests.

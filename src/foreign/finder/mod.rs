@@ -24,6 +24,7 @@ use crate::yaml::{FieldPath, Node};
 mod detail;
 mod missing;
 mod parts;
+mod sidecar;
 
 pub(crate) use detail::Detail;
 

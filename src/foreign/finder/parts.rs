@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::Candidate;
+use super::{Candidate, sidecar};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
 use crate::foreign::container::ToldConfig;
@@ -41,18 +41,15 @@ pub(super) fn recognise(
             program: None,
         });
     }
-    let started: Vec<Role> =
-        containers.iter().flat_map(|one| &one.start.programs).map(|program| program.role).collect();
-    for mut container in containers {
-        // A script beside a server often has its image and its files.
-        let stands_beside = container.start.has_command && container.start.programs.is_empty();
+    let beside: Vec<Vec<Role>> = containers.iter().map(|container| sidecar::of(container, &containers)).collect();
+    for (mut container, beside) in containers.into_iter().zip(beside) {
         let mut evidence = std::mem::take(&mut container.evidence);
         let mounted = files.mounted(&container, &workload);
         evidence.extend(config_signs(&mounted, files.maps));
         match weigh(&evidence) {
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
-            Verdict::Roles(roles) if stands_beside && roles.iter().all(|role| started.contains(role)) => {}
+            Verdict::Roles(roles) if roles.iter().all(|role| beside.contains(role)) => {}
             Verdict::Unsure => unsure.push(Unsure {
                 identity: workload.identity.clone(),
                 template: workload.template.clone(),

@@ -1,0 +1,126 @@
+/** The form that replaces the example nodes in the values with the user's nodes. */
+
+import { button, checkbox, fill, h, prose, uniqueId } from "../dom";
+import { adjust, type Adjustment } from "../editor/adjust";
+import { EngineError } from "../engine/engine";
+import type { MessageKey } from "../i18n/index";
+import type { Context } from "../page/context";
+import type { State } from "../state/state";
+import { examplesIn, hasExamples, isExampleAddress, NODES_OPTION, type Node } from "./examples";
+import { select, type Reason, type Selection, type Wanted } from "./selection";
+
+const REASONS: Record<Reason, MessageKey> = {
+  notReady: "nodesNotReady",
+  cordoned: "nodesCordoned",
+  windows: "nodesWindows",
+  noAddress: "nodesNoAddress",
+  controlPlane: "nodesControlPlane",
+  surplus: "nodesSurplus",
+};
+
+/** The parts of the values that name nodes. */
+interface Values {
+  nodes?: Partial<Node>[] | null;
+  proxy?: { address?: unknown } | null;
+}
+
+export class NodesForm {
+  readonly element = h("section", { class: "todo", hidden: true });
+  readonly #context: Context;
+  readonly #field: HTMLTextAreaElement;
+  readonly #controls: HTMLElement;
+  readonly #controlPlane: HTMLElement;
+  readonly #outcome = h("div", { class: "selection", role: "status" });
+  #allowsControlPlane = false;
+  /** The values that this form has written. The selection stays visible until they change. */
+  #applied: string | null = null;
+
+  constructor(context: Context) {
+    this.#context = context;
+    const { t } = context;
+    const id = uniqueId("nodes");
+    this.#field = h("textarea", {
+      id, rows: 2, wrap: "off", spellcheck: "false", placeholder: "NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP", on: { input: () => void this.#preview() },
+    });
+    this.#controlPlane = checkbox(t("nodesAllowControlPlane"), false, (isAllowed) => {
+      this.#allowsControlPlane = isAllowed;
+      void this.#preview();
+    });
+    this.#controlPlane.hidden = true;
+    this.#controls = h("div", {}, h("label", { for: id }, ...prose(t("nodesPaste"))), this.#field,
+      h("div", { class: "actions" }, button(t("nodesOwn"), () => void this.#apply()), this.#controlPlane));
+    this.element.append(this.#controls, this.#outcome);
+  }
+
+  show(state: State): void {
+    const isDone = !hasExamples(state);
+    if (this.#applied !== null && this.#applied !== state.values) {
+      this.#applied = null;
+      fill(this.#outcome);
+    }
+    this.#controls.hidden = isDone;
+    this.element.hidden = isDone && this.#applied === null;
+    this.element.classList.toggle("done", isDone);
+  }
+
+  /** Shows which nodes would be used. Returns them if there are enough. */
+  async #preview(): Promise<Node[] | null> {
+    const { engine, editor, t } = this.#context;
+    let wanted: Wanted;
+    try {
+      const { tree } = await engine.ask("given", { text: editor.text });
+      wanted = { ...needsOf((tree ?? {}) as Values), allowsControlPlane: this.#allowsControlPlane };
+    } catch (error) {
+      // The page reports a missing module.
+      if (error instanceof EngineError) return null;
+      throw error;
+    }
+    const selection = select(this.#field.value, wanted);
+    const { used, leftOut } = selection;
+    const isEnough = used.length === wanted.count;
+    this.#controlPlane.hidden = !this.#allowsControlPlane && (isEnough || leftOut.every(({ reason }) => reason !== "controlPlane"));
+    const fault = used.length + leftOut.length === 0 ? t("nodesNone") : isEnough ? null : t("nodesTooFew", wanted.count, used.length);
+    fill(this.#outcome, fault !== null && h("p", { class: "bad" }, ...prose(fault)), ...this.#describe(selection));
+    return isEnough ? used : null;
+  }
+
+  #describe({ used, leftOut }: Selection): HTMLElement[] {
+    const { t } = this.#context;
+    const names = (nodes: readonly { name: string }[]) => nodes.map(({ name }) => name).join(t("comma"));
+    const controlPlane = used.filter(({ isControlPlane }) => isControlPlane);
+    const lines = used.length === 0 ? [] : [t("nodesUsed", names(used))];
+    for (const [reason, key] of Object.entries(REASONS)) {
+      const nodes = leftOut.filter((node) => node.reason === reason);
+      if (nodes.length > 0) lines.push(t("nodesLeftOut", names(nodes), t(key)));
+    }
+    if (controlPlane.length > 0) lines.push(t("nodesTainted", names(controlPlane)));
+    return lines.map((line) => h("p", {}, ...prose(line)));
+  }
+
+  async #apply(): Promise<void> {
+    const { editor, store } = this.#context;
+    const nodes = await this.#preview();
+    if (nodes === null) return this.#field.focus();
+    const failure = await adjust(this.#context, (tree) => replacements(tree as Values, nodes));
+    if (failure !== null) return fill(this.#outcome, h("p", { class: "bad" }, ...prose(failure)));
+    this.#applied = editor.text;
+    // The real nodes can have the same names or addresses as the examples.
+    store.setOption(NODES_OPTION, "own", examplesIn(editor.text));
+  }
+}
+
+function needsOf({ nodes, proxy }: Values): Omit<Wanted, "allowsControlPlane"> {
+  const listed = Array.isArray(nodes) ? nodes : [];
+  return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
+}
+
+/** Replaces every listed node and an example proxy address. A node gets an address only if it had one. */
+function replacements({ nodes: old, proxy }: Values, nodes: readonly Node[]): Adjustment[] {
+  return nodes.flatMap(({ name, address }, index) => {
+    const listed = old?.[index];
+    return [
+      ...(listed == null ? [] : [{ path: ["nodes", index], value: listed.address === undefined ? { name } : { name, address } }]),
+      ...(index === 0 && isExampleAddress(proxy?.address) ? [{ path: ["proxy", "address"], value: address }] : []),
+    ];
+  });
+}
