@@ -41,15 +41,15 @@ pub(super) fn recognise(
             program: None,
         });
     }
-    let beside: Vec<Vec<Role>> = containers.iter().map(|container| sidecar::of(container, &containers)).collect();
-    for (mut container, beside) in containers.into_iter().zip(beside) {
+    let excluded = sidecar::excluded_roles(&containers);
+    for (mut container, excluded) in containers.into_iter().zip(excluded) {
         let mut evidence = std::mem::take(&mut container.evidence);
         let mounted = files.mounted(&container, &workload);
         evidence.extend(config_signs(&mounted, files.maps));
         match weigh(&evidence) {
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
-            Verdict::Roles(roles) if roles.iter().all(|role| beside.contains(role)) => {}
+            Verdict::Roles(roles) if roles.iter().all(|role| excluded.contains(role)) => {}
             Verdict::Unsure => unsure.push(Unsure {
                 identity: workload.identity.clone(),
                 template: workload.template.clone(),

@@ -6,23 +6,26 @@ use crate::foreign::evidence::{Sign, Weight};
 
 const SERVERS: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
 
-/// Returns the roles that a container does not run, even if its evidence points to them. `pod` includes the container.
-pub(super) fn of(container: &Container, pod: &[Container]) -> Vec<Role> {
-    if !container.start.programs.is_empty() {
-        return Vec::new();
+/// Returns for each container of a Pod the roles that it does not run, even if its evidence points to them.
+pub(super) fn excluded_roles(pod: &[Container]) -> Vec<Vec<Role>> {
+    let (mut by_command, mut certain) = (Vec::new(), Vec::new());
+    for sign in pod.iter().flat_map(|container| &container.evidence).filter(|sign| sign.weight == Weight::Strong) {
+        by_command.extend(sign.role.filter(|role| sign.sign == Sign::Command && !by_command.contains(role)));
+        certain.extend(sign.role.filter(|role| !certain.contains(role)));
     }
-    let others = || pod.iter().filter(|other| other.name != container.name);
-    if is_exporter(container) && others().next().is_some() {
-        return SERVERS.into();
-    }
-    let has_rocketmq_image = container.evidence.iter().any(|sign| sign.sign == Sign::Image);
-    // Without a command, the entrypoint of a RocketMQ image can start a server.
-    if has_rocketmq_image && !container.start.has_command {
-        return Vec::new();
-    }
-    // Of two containers with the same image, only a command shows which one is the server.
-    let certain = others().flat_map(|other| &other.evidence).filter(|sign| sign.weight == Weight::Strong);
-    certain.filter(|sign| sign.sign == Sign::Command || !has_rocketmq_image).filter_map(|sign| sign.role).collect()
+    let excluded = |container: &Container| {
+        let has_rocketmq_image = container.evidence.iter().any(|sign| sign.sign == Sign::Image);
+        match (has_rocketmq_image, container.start.has_command) {
+            _ if !container.start.programs.is_empty() => Vec::new(),
+            _ if is_exporter(container) && pod.len() > 1 => SERVERS.into(),
+            // Without a command, the entrypoint of a RocketMQ image can start a server.
+            (true, false) => Vec::new(),
+            // Of two containers with the same image, only a command shows which one is the server.
+            (true, true) => by_command.clone(),
+            (false, _) => certain.clone(),
+        }
+    };
+    pod.iter().map(excluded).collect()
 }
 
 fn is_exporter(container: &Container) -> bool {
