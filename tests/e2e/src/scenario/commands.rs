@@ -84,6 +84,11 @@ impl<'a> Work<'a> {
             let entry = entry?;
             link(&entry.path().canonicalize()?, &desk.folder.join(entry.file_name()))?;
         }
+        if way.word == "helm4" {
+            // The same files, in the same place, as after `cargo xtask install`.
+            let plugins = "~/.local/share/rmq/helm4";
+            desk.typed(&format!("mkdir -p {plugins} && tar -xzf rmq-post-renderer-*.tgz -C {plugins}"), 0)?;
+        }
         Ok(Self { said, way, desk })
     }
 

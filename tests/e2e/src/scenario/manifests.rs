@@ -30,7 +30,12 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
         let applied = String::from_utf8(Assertion::ApiServer.holds_if(applied)?)?;
         Assertion::ApiServer.check(applied.lines().count() > 1, || format!("{}: {applied}", file.display()))?;
         measured.notes.push(format!("{}: {} objects", file.display(), applied.lines().count()));
-        process::output(plane.kubectl(folder).args(["delete", "--wait", "-f"]).arg(file))?;
+        // No controller runs here that would remove the finalizer of a PersistentVolume.
+        for volume in applied.lines().filter(|name| name.starts_with("persistentvolume/")) {
+            let patch = r#"{"metadata":{"finalizers":null}}"#;
+            process::output(plane.kubectl(folder).args(["patch", volume, "--type=merge", "--patch", patch]))?;
+        }
+        process::output(plane.kubectl(folder).args(["delete", "--wait", "--timeout=2m", "-f"]).arg(file))?;
     }
     Ok(())
 }
