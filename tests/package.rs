@@ -9,7 +9,7 @@ use std::process::Command;
 #[test]
 fn the_package_has_every_embedded_file_and_no_tests() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let args = ["package", "--list", "--allow-dirty", "--offline", "--package", "rmq"];
+    let args = ["package", "--list", "--allow-dirty", "--locked", "--package", "rmq"];
     let output = Command::new(env!("CARGO")).args(args).current_dir(root).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let listed = String::from_utf8(output.stdout).unwrap();

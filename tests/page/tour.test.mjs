@@ -210,7 +210,7 @@ export const tests = {
     assert.equal(await values(page), first);
   },
 
-  "manifests of others are post-rendered": async ({ serve, open, shot }) => {
+  "third-party manifests are post-rendered": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
     await page.getByRole("button", { name: "Your manifests" }).click();
     await page.getByText("Paste manifests to see").first().waitFor();

@@ -68,7 +68,7 @@ exports! { later, Drop:
     addresses as addresses;
     /// Tells what a client needs where it runs, as `rmq addresses --from` does.
     reach as reach;
-    /// Draws the map of a cluster, and tells what comes of a loss.
+    /// Draws the map of a cluster, and reports the effect of a failure.
     map as map;
     /// Draws the map of the cluster that manifests of anyone describe, and tells what comes of a loss.
     survey as survey;
