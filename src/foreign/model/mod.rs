@@ -28,16 +28,6 @@ impl Model {
         let parts: Vec<usize> = (0..found.parts.len()).collect();
         Manifests { found, sources, lineup: Lineup::of(found) }.model(&parts)
     }
-
-    /// Returns one model for each sorted list of workload indexes.
-    fn of_clusters(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Self> {
-        let manifests = Manifests { found, sources, lineup: Lineup::of(found) };
-        let parts = |workload: &usize| {
-            let first = |workload: usize| found.parts.partition_point(|part| part.workload < workload);
-            first(*workload)..first(workload + 1)
-        };
-        clusters.iter().map(|cluster| manifests.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
-    }
 }
 
 struct Manifests<'a> {

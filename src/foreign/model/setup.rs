@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::{Lineup, Manifests};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::cluster::survival::{Assumption, Premise, Setup, Shortfall, Status};
@@ -30,7 +31,7 @@ impl Setup {
             reader.workload(workload);
         }
         rename(&mut setup.model, &reader.real_names);
-        for (workloads, mut model) in clusters.iter().zip(Model::of_clusters(found, sources, clusters)) {
+        for (workloads, mut model) in clusters.iter().zip(cluster_models(found, sources, clusters)) {
             rename(&mut model, &reader.real_names);
             setup
                 .clusters
@@ -39,6 +40,19 @@ impl Setup {
         setup.status = reader.status;
         setup
     }
+}
+
+/// Returns one model for each sorted list of workload indexes.
+fn cluster_models(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
+    if clusters.is_empty() {
+        return Vec::new();
+    }
+    let manifests = Manifests { found, sources, lineup: Lineup::of(found) };
+    let parts = |workload: &usize| {
+        let first = |workload: usize| found.parts.partition_point(|part| part.workload < workload);
+        first(*workload)..first(workload + 1)
+    };
+    clusters.iter().map(|cluster| manifests.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
 }
 
 /// Namespace, kind and name.

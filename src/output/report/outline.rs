@@ -1,5 +1,7 @@
 //! The report grouped by object and translated, for a front end that lays it out itself.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::parts::{Positions, parts, reasons};
@@ -65,42 +67,52 @@ struct Skipped {
 pub fn outline(sources: &Sources, done: &PostRendered, tongue: Tongue) -> Vec<Section> {
     let words = Text { text: String::new(), tongue };
     let positions = Positions::of(sources, &done.found);
-    let mut all = Vec::new();
+    let mut all = Sections::default();
     for (part, workload) in parts(&done.found) {
         let container = part.container.as_ref().map(|container| one_line(&container.name));
         let because = reasons(&words, &positions, &part.evidence);
         let entry = Recognised { role: Some(part.role.word()), container, because };
-        update(&mut all, &workload.identity, workload.template.as_deref(), |own| own.recognised.push(entry));
+        all.update(&workload.identity, workload.template.as_deref(), |own| own.recognised.push(entry));
     }
     for unsure in &done.found.unsure {
         let because = reasons(&words, &positions, &unsure.evidence);
         let entry = Recognised { role: None, container: Some(one_line(&unsure.container)), because };
-        update(&mut all, &unsure.identity, unsure.template.as_deref(), |own| own.recognised.push(entry));
+        all.update(&unsure.identity, unsure.template.as_deref(), |own| own.recognised.push(entry));
     }
     for expansion in &done.expanded {
-        update(&mut all, &expansion.identity, expansion.origin.template(), |own| {
+        all.update(&expansion.identity, expansion.origin.template(), |own| {
             own.expanded.clone_from(&expansion.objects);
             own.is_rewritten |= expansion.anew.is_some();
         });
     }
     for object in &done.objects {
-        update(&mut all, &object.identity, object.origin.template(), |own| own.record(object, &words));
+        all.update(&object.identity, object.origin.template(), |own| own.record(object, &words));
     }
     let (mut urgent, rest): (Vec<Section>, Vec<Section>) =
-        all.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
+        all.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
     urgent.extend(rest);
     urgent
 }
 
-/// Applies a change to the section of an object, and creates the section if there is none yet.
-fn update(all: &mut Vec<Section>, identity: &Identity, template: Option<&str>, change: impl FnOnce(&mut Section)) {
-    let object = one_line(&identity.to_string());
-    if let Some(known) = all.iter_mut().rfind(|section| section.object == object) {
-        return change(known);
+#[derive(Default)]
+struct Sections {
+    list: Vec<Section>,
+    /// The index in `list`, by object.
+    indexes: BTreeMap<String, usize>,
+}
+
+impl Sections {
+    /// Applies a change to the section of an object, and creates the section if there is none yet.
+    fn update(&mut self, identity: &Identity, template: Option<&str>, change: impl FnOnce(&mut Section)) {
+        let object = one_line(&identity.to_string());
+        let index = *self.indexes.entry(object.clone()).or_insert(self.list.len());
+        if index == self.list.len() {
+            self.list.push(Section { object, template: template.map(one_line), ..Section::default() });
+        }
+        if let Some(section) = self.list.get_mut(index) {
+            change(section);
+        }
     }
-    let mut section = Section { object, template: template.map(one_line), ..Section::default() };
-    change(&mut section);
-    all.push(section);
 }
 
 impl Section {

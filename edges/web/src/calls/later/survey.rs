@@ -1,5 +1,7 @@
 //! `rmq addresses -o svg` and `rmq survives`, for manifests of anyone.
 
+use std::collections::BTreeMap;
+
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::survival::Setup;
 use rmq::diagnostic::Report;
@@ -33,7 +35,13 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
     if let Some(mut survey) = survey.value {
         let found = survey.faults.iter().map(|fault| fault.finding.clone()).collect();
         let reported = lint::known(sources, &files, &found);
-        survey.faults.retain(|fault| reported.iter().any(|finding| *finding == fault.finding));
+        let mut by_location: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for finding in reported.iter() {
+            by_location.entry(finding.location).or_default().push(finding);
+        }
+        survey
+            .faults
+            .retain(|fault| by_location.get(&fault.finding.location).is_some_and(|all| all.contains(&&fault.finding)));
         let picture = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
         let picture = checked(picture, sources, &inputs);
