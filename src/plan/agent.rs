@@ -8,12 +8,16 @@ use super::json::Lookup;
 use super::verdict::{Verdict, unknown};
 use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, SCRIPTLESS_SUFFIX};
 use crate::diagnostic::say;
+use crate::digest;
 use crate::foreign::agent;
 
 const SAME_WORK: &str = "the agent does the work of the scripts";
 
 /// The scripts in the ConfigMaps of earlier releases.
 const SCRIPTS: [&str; 6] = ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
+
+/// Identifies the script that the last release passed to the init container `join`.
+const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
 pub(super) fn is_config_map(object: &Value) -> bool {
     object.at("kind") == "ConfigMap"
@@ -100,7 +104,10 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
         ["command", "1"] => change.values().iter().flatten().all(|script| {
             agent::file(script) == Some("run.sh") || ["/etc/rocketmq/coordinator.sh", "-c"].contains(&script.as_str())
         }),
-        ["args", "0"] if name == "join" => true,
+        ["args", "0"] if name == "join" => {
+            let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
+            change.values().iter().all(|value| value.as_ref().is_some_and(is_known))
+        }
         // A script started the proxy's JVM, so all positional arguments move.
         ["args"] | ["args" | "command", _] if name == "proxy" => {
             let [old, new] = containers.map(|container| {

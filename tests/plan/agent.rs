@@ -61,6 +61,24 @@ fn a_proxy_that_a_script_started_only_restarts() {
 }
 
 #[test]
+fn only_the_released_join_script_is_equivalent_to_the_agent() {
+    let new = render("mode: standalone\nnamesrv: {join: ['old:9876']}\n");
+    let lists_the_script = |script: &str| {
+        let without_agent: Vec<&str> = new.split("---\n").filter(|object| !object.contains("\nbinaryData:")).collect();
+        let argument = format!("        - {}\n", serde_json::Value::from(script));
+        let edits = [
+            ("- /opt/rmq-agent/run.sh", "- -c"),
+            ("        - join\n", argument.as_str()),
+            ("mountPath: /opt/rmq-agent", "mountPath: /unused"),
+        ];
+        let assessment = assess(&edited(&without_agent.join("---\n"), &edits), &new);
+        assessment.not_assessed.iter().any(|remark| format!("{remark:?}").contains("initContainers[join].args[0]"))
+    };
+    assert!(!lists_the_script(&read("tests/plan/released-join.txt")));
+    assert!(lists_the_script("check-something-else"));
+}
+
+#[test]
 fn another_build_only_restarts() {
     for values in [ALL_USERS, "mode: standalone\nproxy: {enabled: true}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));

@@ -155,10 +155,8 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
 /// By default the name is random, and a killed JVM leaves the file behind until the kubelet evicts the Pod for a full `/tmp`.
 /// No other server loads `RocksDB`, and Netty and JNA delete their libraries after loading them.
 fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
-    const VARIABLE: &str = "ROCKSDB_SHAREDLIB_DIR";
     let extra = &cluster.brokers.process.workload.extra_env;
-    let is_set = extra.iter().any(|variable| variable.get("name").and_then(|name| name.as_str()) == Some(VARIABLE));
-    if cluster.version.has_rocksdb() && !is_set { env.set(VARIABLE, "/tmp") } else { env }
+    if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra) } else { env }
 }
 
 /// All Pods of a StatefulSet declare the same ports, so each declares those of all members.

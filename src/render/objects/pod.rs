@@ -191,6 +191,12 @@ impl Env {
         self
     }
 
+    /// Sets a variable, unless the user's `extraEnv` defines it.
+    pub(super) fn set_default(self, name: &str, value: &str, extra: &[Node]) -> Self {
+        let is_defined = extra.iter().any(|variable| variable.get("name").and_then(Node::as_str) == Some(name));
+        if is_defined { self } else { self.set(name, value) }
+    }
+
     /// Takes a variable from a field of the Pod.
     pub(super) fn field(mut self, name: &str, path: &str) -> Self {
         let field = mapping([("fieldRef", mapping([("fieldPath", path.into())]))]);

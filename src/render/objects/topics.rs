@@ -8,7 +8,6 @@ use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::{Cluster, Role, Topics, naming};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
-use crate::yaml::Node;
 
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let Some(topics) = &cluster.topics else { return Ok(()) };
@@ -31,14 +30,10 @@ fn permission(access: TopicAccess) -> &'static str {
 
 /// Sizes the heap to fit the memory limit, unless the user sets it.
 fn with_heap(topics: &Topics, env: Env) -> Env {
-    const VARIABLE: &str = "RMQ_AGENT_HEAP";
     let process = &topics.process;
-    if process.workload.extra_env.iter().any(|variable| variable.get("name").and_then(Node::as_str) == Some(VARIABLE)) {
-        return env;
-    }
     let limit = process.memory.resources.limits.get("memory").map_or(u64::MAX, |limit| limit.units() >> 20);
     let heap = limit.saturating_sub(JVM_OVERHEAD_MIB).clamp(MIN_HEAP_MIB, agent::LARGE_HEAP_MIB);
-    env.set(VARIABLE, &format!("{heap}m"))
+    env.set_default("RMQ_AGENT_HEAP", &format!("{heap}m"), &process.workload.extra_env)
 }
 
 fn container(cluster: &Cluster, topics: &Topics) -> ContainerFacts {

@@ -19,7 +19,7 @@ use crate::rocketmq::remoting::{Code, Request};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "broker-frozen",
-    about: "controllers on 5.5.0 with TLS: a frozen broker is restarted; a stale call for help moves no master; brokerPermission is kept",
+    about: "controllers on 5.5.0 with TLS: a frozen broker is restarted; a stale switchover request moves no master; brokerPermission is kept",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -43,7 +43,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     assertion::all([
         kept_at_start,
         is_read_only(&release).context("after a switchover"),
-        stale_call_is_ignored(&release, &former),
+        stale_request_is_ignored(&release, &former),
         Assertion::Restart.holds_if(is_restarted_when_frozen(&release, &replica, measured)),
     ])?;
     faults::whole(&release, GROUP, 3)?;
@@ -61,19 +61,23 @@ fn is_read_only(release: &Release) -> Result<()> {
     })
 }
 
-/// Stores the entry that a former master wrote an hour ago, when it reached no controller.
-fn stale_call_is_ignored(release: &Release, former: &str) -> Result<()> {
+/// Stores old switchover requests of the former and the current master, with another value on each name server.
+fn stale_request_is_ignored(release: &Release, former: &str) -> Result<()> {
     let epoch = known(release, GROUP)?.master_epoch;
+    let (current, _) = faults::leader(release, GROUP)?;
     let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
-    let entry = Request::new(Code::PutKeyValue)
-        .with("namespace", format!("unseen {GROUP}"))
-        .with("key", former)
-        .with("value", format!("{:.6}", written.as_secs_f64()));
-    release.cluster(|cluster| {
-        cluster.name_servers().iter().try_for_each(|server| entry.send(*server, REACTION).map(drop))
-    })?;
+    // The coordinator scripts of released versions use the namespace `unseen`.
+    for (namespace, master) in ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former), (name, &current)])
+    {
+        release.cluster(|cluster| {
+            cluster.name_servers().iter().zip(written.as_secs()..).try_for_each(|(server, value)| {
+                let entry = Request::new(Code::PutKeyValue).with("namespace", format!("{namespace} {GROUP}"));
+                entry.with("key", master).with("value", value.to_string()).send(*server, REACTION).map(drop)
+            })
+        })?;
+    }
     sleep(REACTION);
-    no_election(release, epoch, "because of a stale call for help")
+    no_election(release, epoch, "because of a stale switchover request")
 }
 
 /// Stops the broker's JVM, but not its coordinator, and waits for the kubelet to restart the container.

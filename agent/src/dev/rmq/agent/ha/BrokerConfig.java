@@ -2,6 +2,7 @@ package dev.rmq.agent.ha;
 
 import dev.rmq.agent.remoting.Request;
 import dev.rmq.agent.remoting.RequestCode;
+import dev.rmq.agent.remoting.Response;
 
 /**
  * The run-time settings of a broker that fencing changes.
@@ -17,29 +18,19 @@ final class BrokerConfig {
     private final String brokerIp2;
     private final String permission;
 
-    private BrokerConfig(String text) {
-        minInSyncReplicas = Integer.parseInt(value(text, "minInSyncReplicas"));
-        brokerIp2 = value(text, "brokerIP2");
-        permission = String.valueOf(Integer.parseInt(value(text, "brokerPermission")));
+    private BrokerConfig(Response response) {
+        minInSyncReplicas = Integer.parseInt(response.property("minInSyncReplicas"));
+        brokerIp2 = response.property("brokerIP2");
+        permission = String.valueOf(Integer.parseInt(response.property("brokerPermission")));
     }
 
     /** Returns null unless the call returned a broker's configuration. */
     static BrokerConfig of(Call call) {
         try {
-            return call != null && call.isSuccess()
-                    ? new BrokerConfig("\n" + call.response.text())
-                    : null;
+            return call != null && call.isSuccess() ? new BrokerConfig(call.response) : null;
         } catch (NumberFormatException missing) {
             return null;
         }
-    }
-
-    private static String value(String text, String key) {
-        int line = text.indexOf("\n" + key + "=");
-        int end = text.indexOf('\n', line + 1);
-        return line < 0
-                ? ""
-                : text.substring(line + key.length() + 2, end < 0 ? text.length() : end).trim();
     }
 
     static int newFence(StateMachine machine) {

@@ -240,7 +240,7 @@ public final class Coordinator extends StateMachine {
         boolean isElected = group.isSelf(state.master);
         boolean isBehind = !isElected && !state.inSync.containsKey(group.self.advertised);
         boolean mayFollow = isEnabled("copying") || since(failoverAt) < AFTER_FAILOVER_MS;
-        if (mayFollow && !isMaster && (isBehind || isElected && group.hasAcl)) {
+        if (mayFollow && !isMaster && (isBehind || isElected)) {
             follower.start(
                     state, since(termAt) < ALERT_MS ? Failover.POLL_MS : DEGRADED_INTERVAL_MS);
         }

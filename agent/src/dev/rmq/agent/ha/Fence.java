@@ -111,7 +111,9 @@ final class Fence {
         }
         GroupState state = machine.controllers.after(seenAt);
         boolean isConfirmed = state != null && machine.group.isSelf(state.master);
+        // A replica that is running a switchover could rejoin the SyncStateSet and be elected.
         if (isConfirmed
+                && machine.since(switchoverRequestedAt) > 2 * EXPIRY_MS
                 && state.inSync.size() == 1
                 && machine.since(state.requestedAt) <= SETTLE_MS / 2) {
             return "it is the master, and no replica could replace it";

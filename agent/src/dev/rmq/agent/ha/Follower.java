@@ -12,6 +12,9 @@ import java.util.Queue;
  * has registered, it asks again only after 10 s, and sends fail until it replicates.
  */
 final class Follower {
+    /** A connection to this address fails immediately. */
+    private static final String UNUSABLE_ADDRESS = "127.0.0.1:0";
+
     private final StateMachine machine;
     private final Member broker;
     private final Queue<Request> requests = new ArrayDeque<>();
@@ -33,13 +36,13 @@ final class Follower {
         if (machine.group.hasAcl) {
             requests.add(Requests.roleChanged(state));
         }
-        // Only a changed address wakes the replication thread from its 5 s back-off.
-        requests.add(Requests.replicateFrom(state.master, ""));
-        // A master that replicates from itself accepts no replica.
-        if (!master.advertised.equals(broker.advertised)) {
-            requests.add(
-                    Requests.replicateFrom(state.master, master.host + ":" + machine.group.haPort));
-        }
+        // A role change waits for the replication thread, and only a changed address wakes that
+        // thread from its 5 s back-off. The elected broker must not get its own address: a master
+        // that replicates from itself accepts no replica.
+        boolean isElected = master.advertised.equals(broker.advertised);
+        String address = isElected ? "" : master.host + ":" + machine.group.haPort;
+        requests.add(Requests.replicateFrom(state.master, isElected ? UNUSABLE_ADDRESS : ""));
+        requests.add(Requests.replicateFrom(state.master, address));
         advance();
     }
 

@@ -18,6 +18,9 @@ final class Switchover {
     /** The broker registers with the name servers before it responds. */
     private static final int FENCE_TIMEOUT_MS = 5000;
 
+    /** After this time, the fence is read back instead: one name server may be unreachable. */
+    private static final int REGISTRATION_MS = 300;
+
     /** Sends that passed the fence just before it closed are in the commit log after this time. */
     private static final int APPEND_MS = 100;
 
@@ -40,12 +43,14 @@ final class Switchover {
     private final String reason;
     private final long startedAt;
     private final int fence;
+    private final Poll readBack;
     private final Poll drain;
     private final List<Call> checks = new ArrayList<>();
     private final List<Follower> followers = new ArrayList<>();
     private Phase phase = Phase.PREPARE;
     private long epoch;
     private List<Member> candidates;
+    private long fencedAt;
     private long checkedAt = StateMachine.NEVER;
     private long attemptedAt = StateMachine.NEVER;
 
@@ -70,6 +75,7 @@ final class Switchover {
         address = machine.group.addressOf(master);
         startedAt = machine.now;
         fence = BrokerConfig.newFence(machine);
+        readBack = new Poll(machine);
         drain = new Poll(machine);
         machine.controllers.refresh();
     }
@@ -90,10 +96,11 @@ final class Switchover {
                 || machine.since(startedAt) > TIMEOUT_MS) {
             return abort("no replica was elected in time");
         }
-        if (phase == Phase.FENCE && fencing.isDone()) {
-            if (!fencing.isSuccess()) {
-                return abort("it " + fencing.response.problem());
-            }
+        if (phase == Phase.FENCE && fencing.isDone() && !fencing.isSuccess()) {
+            return abort("it " + fencing.response.problem());
+        }
+        if (phase == Phase.FENCE && isFenced()) {
+            fencedAt = machine.now;
             phase = Phase.DRAIN;
         }
         if (phase == Phase.DRAIN && isDrained()) {
@@ -163,9 +170,21 @@ final class Switchover {
         return false;
     }
 
+    /** Returns true once the master has confirmed the fence, or reports it in its config. */
+    private boolean isFenced() {
+        BrokerConfig current = BrokerConfig.of(readBack.take());
+        if (fencing.isSuccess() || current != null && current.minInSyncReplicas == fence) {
+            return true;
+        }
+        if (machine.since(fencing.sentAt) >= REGISTRATION_MS) {
+            readBack.send(address, RETRY_MS, Requests::config);
+        }
+        return false;
+    }
+
     /** Returns true once no send can be waiting for replication. */
     private boolean isDrained() {
-        long fenced = machine.since(fencing.receivedAt) - APPEND_MS;
+        long fenced = machine.since(fencedAt) - APPEND_MS;
         HaStatus status = HaStatus.of(drain.take());
         if (status != null
                 && status.isMaster

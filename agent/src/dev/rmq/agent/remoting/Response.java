@@ -76,6 +76,16 @@ public final class Response {
         return new String(body, StandardCharsets.UTF_8);
     }
 
+    /** Returns a value from a body of {@code key=value} lines, or null if the key is missing. */
+    public String property(String key) {
+        for (String line : text().split("\n")) {
+            if (line.startsWith(key + "=")) {
+                return line.substring(key.length() + 1).trim();
+            }
+        }
+        return null;
+    }
+
     /** Returns the parsed body, or an absent value if the request failed or the body is invalid. */
     public Json json() {
         try {

@@ -62,7 +62,8 @@ final class BrokerGroups {
                             + " [BROKER-NAME...]");
             return Tools.USAGE;
         }
-        select(names);
+        // An unregistered group may have a backlog, so `wait` must not skip it.
+        select(names, !action.equals("wait"));
         if (action.equals("metadata")) {
             printMetadata();
         } else if (action.equals("close")) {
@@ -79,15 +80,20 @@ final class BrokerGroups {
         return Tools.SUCCESS;
     }
 
-    private void select(List<String> names) {
+    private void select(List<String> names, boolean maySkip) {
         registry = lookUp(nameServers);
         String where = " is registered at " + String.join(", ", nameServers) + ".";
+        selected.addAll(names.isEmpty() ? registry.groups.keySet() : names);
+        selected.retainAll(registry.groups.keySet());
         for (String name : names) {
-            if (!registry.groups.containsKey(name)) {
-                throw new Failure("No broker group named " + name + where);
+            if (!selected.contains(name)) {
+                String problem = "No broker group named " + name + where;
+                if (!maySkip || selected.isEmpty()) {
+                    throw new Failure(problem);
+                }
+                context.err.println(problem + " It is skipped.");
             }
         }
-        selected.addAll(names.isEmpty() ? registry.groups.keySet() : names);
         if (names.isEmpty() && !joined.isEmpty()) {
             Registry ours = lookUp(own);
             for (String group : ours.groups.keySet()) {

@@ -93,13 +93,11 @@ final class Context {
 
     /** Returns the value of a key in a broker's running configuration. */
     String setting(String address, String key) {
-        for (String line :
-                call(address, new Request(RequestCode.GET_BROKER_CONFIG)).text().split("\n")) {
-            if (line.startsWith(key + "=")) {
-                return line.substring(key.length() + 1).trim();
-            }
+        String value = call(address, new Request(RequestCode.GET_BROKER_CONFIG)).property(key);
+        if (value == null) {
+            throw Failure.malformed(address);
         }
-        throw Failure.malformed(address);
+        return value;
     }
 
     /** Visits each topic's configuration on a broker, and returns the response body. */

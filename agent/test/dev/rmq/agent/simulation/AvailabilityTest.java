@@ -40,6 +40,23 @@ public class AvailabilityTest {
                 });
     }
 
+    /** A drain evicts the master together with a name server. */
+    @Test
+    public void switchoverDoesNotWaitForAnUnresponsiveNameServer() {
+        Seeds.check(
+                60,
+                seed ->
+                        new Schedule(seed)
+                                .then(Fault.NAME_SERVER_PAUSE, 20_000, 20_000)
+                                .then(Fault.MASTER_STOP),
+                run -> {
+                    assertTrue("messages were lost", run.lost.isEmpty());
+                    long elected = run.cluster.ledger.elections.get(0).time;
+                    long delay = elected - run.cluster.schedule.lastFaultAt;
+                    assertTrue("the election took " + delay + " ms", delay < 2000);
+                });
+    }
+
     @Test
     public void shortOutageFencesTheMasterOnlyBriefly() {
         Seeds.check(

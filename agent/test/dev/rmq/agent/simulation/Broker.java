@@ -157,7 +157,7 @@ final class Broker extends Jvm {
                 break;
             case Wire.NOTIFY_BROKER_ROLE_CHANGED:
                 replicas.changeRole(notification(request), true);
-                after(replicas.busyMillis(), () -> reply.accept(Wire.success("")));
+                replicas.whenIdle(() -> reply.accept(Wire.success("")));
                 break;
             default:
                 super.serve(request, reply);

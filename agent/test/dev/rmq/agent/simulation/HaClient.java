@@ -11,6 +11,9 @@ final class HaClient {
     private static final int SELECT_MS = 1000;
     private static final int FLOW_WINDOW_MS = 1000;
 
+    /** How long a demoted master keeps its connections open. */
+    private static final int DEMOTION_MS = 150;
+
     private enum State {
         BACKOFF,
         CONNECT,
@@ -33,6 +36,8 @@ final class HaClient {
     private long lastReadTimestamp;
     private long lastWriteAt;
     private long windowAt;
+    private long exitsAt;
+    private long exitBackoffAt;
     private int bytes;
     private int bytesInSecond;
 
@@ -51,33 +56,49 @@ final class HaClient {
         connect();
     }
 
-    /** Returns how long the thread stays blocked in its current call. */
-    long stop() {
+    /** Stops the thread, which exits only when its current call returns. */
+    void stop() {
         long blocked = 0;
+        long backoff = 0;
         if (state == State.CONNECT || state == State.HANDSHAKE) {
             blocked = CONNECT_TIMEOUT_MS - (scheduler.now - stateSince) % CONNECT_TIMEOUT_MS;
             Jvm source =
                     state == State.CONNECT ? broker.cluster.resolve(address) : connection.source;
             blocked = source != null && source.isRunning() && broker.reaches(source) ? 0 : blocked;
         } else if (state == State.TRANSFER) {
-            blocked =
-                    connection.source.wasRunning(SELECT_MS) && broker.reaches(connection.source)
-                            ? scheduler.between(0, HaService.HEARTBEAT_MS)
-                            : SELECT_MS - (scheduler.now - lastReadAt) % SELECT_MS;
+            if (connection.source.wasRunning(SELECT_MS) && broker.reaches(connection.source)) {
+                blocked = scheduler.between(0, HaService.HEARTBEAT_MS);
+                // A heartbeat that arrives before the source closes the connection is an error.
+                backoff = blocked < DEMOTION_MS ? BACKOFF_MS : 0;
+            } else {
+                blocked = SELECT_MS - (scheduler.now - lastReadAt) % SELECT_MS;
+            }
+        }
+        if (isStarted) {
+            exitBackoffAt = scheduler.now + blocked;
+            exitsAt = exitBackoffAt + backoff;
         }
         isStarted = false;
         disconnect();
-        return blocked;
+    }
+
+    /** Returns how long the stopped thread still runs, unless it is woken. */
+    long exitMillis() {
+        return Math.max(0, exitsAt - scheduler.now);
     }
 
     /** Only a changed address wakes the thread. An open connection is not affected. */
     void setAddress(String changed, boolean isFromAgent) {
-        if (isStarted && !changed.equals(address)) {
-            address = changed;
-            isAddressFromAgent = isFromAgent;
-            isWoken = true;
-            tick();
+        if (changed.equals(address)) {
+            return;
         }
+        address = changed;
+        isAddressFromAgent = isFromAgent;
+        isWoken = true;
+        if (scheduler.now >= exitBackoffAt) {
+            exitsAt = Math.min(exitsAt, scheduler.now);
+        }
+        tick();
     }
 
     private void enter(State next) {
@@ -87,13 +108,13 @@ final class HaClient {
 
     private void connect() {
         noteRead();
-        if (address.isEmpty()) {
+        Broker source = (Broker) broker.cluster.resolve(address);
+        if (source == null) {
             enter(State.BACKOFF);
             return;
         }
         enter(State.CONNECT);
         int current = ++attempt;
-        Broker source = (Broker) broker.cluster.resolve(address);
         broker.rpc.connect(
                 source,
                 CONNECT_TIMEOUT_MS,

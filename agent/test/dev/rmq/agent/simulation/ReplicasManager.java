@@ -17,6 +17,7 @@ final class ReplicasManager {
     private static final int REGISTER_MS = 10_000;
     private static final int RETRY_MS = 5000;
     private static final int TIMEOUT_MS = 3000;
+    private static final int JOIN_POLL_MS = 50;
 
     /** Null until the broker has a role. */
     Broker master;
@@ -28,7 +29,6 @@ final class ReplicasManager {
     private final Cluster cluster;
     private Controller leader;
     private int membersEpoch;
-    private long busyUntil;
     private boolean isReporting;
     private int nextReport;
 
@@ -130,9 +130,14 @@ final class ReplicasManager {
                 });
     }
 
-    /** Returns how long the current role change still waits for the replication thread. */
-    long busyMillis() {
-        return Math.max(0, busyUntil - broker.scheduler.now);
+    /** Runs a task once the current role change no longer waits for the replication thread. */
+    void whenIdle(Runnable task) {
+        long busy = broker.haClient.exitMillis();
+        if (busy == 0) {
+            task.run();
+        } else {
+            broker.after(Math.min(busy, JOIN_POLL_MS), () -> whenIdle(task));
+        }
     }
 
     void changeRole(SyncState state, boolean isFromAgent) {
@@ -140,10 +145,10 @@ final class ReplicasManager {
             return;
         }
         if (state.master != master) {
-            busyUntil = Math.max(busyUntil, broker.scheduler.now + broker.haClient.stop());
+            broker.haClient.stop();
         }
-        if (busyMillis() > 0) {
-            broker.after(busyMillis(), () -> changeRole(state, isFromAgent));
+        if (broker.haClient.exitMillis() > 0) {
+            whenIdle(() -> changeRole(state, isFromAgent));
             return;
         }
         broker.trace(

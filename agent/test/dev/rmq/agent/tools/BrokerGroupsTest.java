@@ -311,9 +311,11 @@ public class BrokerGroupsTest {
 
     @Test
     public void aNameSelectsOnlyThatGroup() {
-        assertNothingClosed(
-                "No broker group named c is registered at old:9876.\n", "open", "b", "c");
-        assertEquals(0, run("open", "b"));
+        String unregistered = "No broker group named c is registered at old:9876.";
+        assertNothingClosed(unregistered + "\n", "open", "c");
+        assertNothingClosed(unregistered + "\n", "wait", "b", "c");
+        assertEquals(0, run("open", "b", "c"));
+        assertEquals(unregistered + " It is skipped.\n", cluster.err());
         assertEquals("b is writable\n", cluster.out());
         assertEquals(
                 asList("0s b:10911 {} brokerPermission=6"), cluster.requests(UPDATE_BROKER_CONFIG));
