@@ -63,9 +63,24 @@ impl<'de> Deserializer<'de> for &'de Node {
         }
     }
 
+    /// Calls only `visit_map`, so that the derived `visit_seq` of each struct stays out of the WebAssembly modules.
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        _name: &'static str,
+        fields: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, Self::Error> {
+        let entries: Box<dyn Iterator<Item = (Key<'de>, Self)>> = match &self.value {
+            Value::Mapping(mapping) => Box::new(mapping.iter().map(|entry| (Key(&entry.key), &entry.value))),
+            Value::Sequence(items) => Box::new(fields.iter().map(|field| Key(field)).zip(items.iter())),
+            other => return Err(de::Error::invalid_type(de::Unexpected::Other(other.type_name()), &visitor)),
+        };
+        visitor.visit_map(MapDeserializer::new(entries))
+    }
+
     forward_to_deserialize_any! {
         bool i8 i16 i32 i64 i128 u8 u16 u32 u64 u128 f32 f64 char str string bytes byte_buf unit unit_struct seq tuple
-        tuple_struct map struct identifier ignored_any
+        tuple_struct map identifier ignored_any
     }
 }
 

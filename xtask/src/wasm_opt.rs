@@ -28,10 +28,14 @@ pub enum Aim {
 impl Aim {
     /// Measured on both modules: constants that are set once make the file smaller and what gzip makes of it larger;
     /// functions beside those of like names are alike, which only gzip sees, as is code whose blocks are made anew.
+    ///
+    /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
     fn passes(self) -> &'static [&'static str] {
         match self {
             Self::Size => &["-Oz", "--converge", "--const-hoisting", "--reorder-functions"],
-            Self::CompressedSize => &["--flatten", "--rereloop", "-Oz", "--converge", "--reorder-functions-by-name"],
+            Self::CompressedSize => {
+                &["--low-memory-unused", "--flatten", "--rereloop", "-Oz", "--converge", "--reorder-functions-by-name"]
+            }
         }
     }
 }

@@ -40,12 +40,12 @@ exports! { start, Drop:
     edit as edit;
     /// Tells where a value of a text stands.
     locate as locate;
-    /// Tells by which commands a cluster comes to Kubernetes.
-    commands as commands;
 }
 
 #[cfg(feature = "later")]
 exports! { later, Drop:
+    /// Returns the commands that install a cluster.
+    commands as commands;
     /// Tells why one object of a cluster is as it is.
     reasons as reasons;
     /// Tells every field of the values, for a form.

@@ -3,6 +3,7 @@
 pub(crate) mod addresses;
 pub(crate) mod choices;
 pub(crate) mod client;
+pub(crate) mod commands;
 pub(crate) mod complete;
 pub(crate) mod coredns;
 pub(crate) mod coredns_custom;

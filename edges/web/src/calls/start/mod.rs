@@ -1,6 +1,5 @@
-//! The calls in the first module that the page loads: manifests, installation steps, and edits of the values.
+//! The calls in the first module that the page loads: manifests and edits of the values.
 
-pub(crate) mod commands;
 pub(crate) mod edit;
 pub(crate) mod given;
 pub(crate) mod locate;
