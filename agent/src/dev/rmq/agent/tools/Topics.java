@@ -21,6 +21,10 @@ import java.util.Set;
 final class Topics {
     private static final int DEADLINE_SECONDS = 600;
     private static final int RETRY_SECONDS = 2;
+
+    /** Replicas copy their master's metadata every 10 s. */
+    private static final int STALLED_SECONDS = 30;
+
     private static final String READ_WRITE = "6";
     private static final String ORDERED = "consumeMessageOrderly";
 
@@ -33,11 +37,15 @@ final class Topics {
     private final List<String> warnings = new ArrayList<>();
     private int changes;
 
+    /** For each broker group, when one of its replicas was first found to lack an object. */
+    private final Map<String, Long> behindSince = new LinkedHashMap<>();
+
     /** The broker that is being reconciled. */
     private String address;
 
     private String brokerGroup;
     private boolean isReplica;
+    private boolean mustRewriteConsumerGroup;
 
     Topics(Context context) {
         this.context = context;
@@ -145,6 +153,7 @@ final class Topics {
         address = broker;
         brokerGroup = ownerOf(broker);
         isReplica = context.setting(broker, "brokerRole").equals("SLAVE");
+        raiseVersionsIfStalled();
         Json absent = Json.parse("null");
 
         Set<String> missingTopics = new LinkedHashSet<>(topics.keySet());
@@ -169,6 +178,25 @@ final class Topics {
                 });
         for (String name : missingGroups) {
             reconcileConsumerGroup(name, absent);
+        }
+    }
+
+    /**
+     * A master reads a table and its version in two steps. A replica can therefore get an old table
+     * with the new version, and then ignores the master's table until the version changes.
+     */
+    private void raiseVersionsIfStalled() {
+        long now = context.seconds();
+        boolean isStalled =
+                !isReplica && now - behindSince.getOrDefault(brokerGroup, now) >= STALLED_SECONDS;
+        mustRewriteConsumerGroup = isStalled;
+        if (isStalled) {
+            behindSince.remove(brokerGroup);
+            context.out.println(brokerGroup + ": a replica is stalled; forcing a metadata sync");
+            // Rewriting an unchanged topic has no effect, but this raises the topic table's
+            // version.
+            String line = "brokerPermission=" + context.setting(address, "brokerPermission");
+            context.call(address, new Request(RequestCode.UPDATE_BROKER_CONFIG, line));
         }
     }
 
@@ -241,9 +269,11 @@ final class Topics {
     private void reconcileConsumerGroup(String name, Json config) {
         boolean isOrdered = consumerGroups.get(name).split(" ").length > 2;
         // RocketMQ 4 has no such key, so there is nothing to update.
-        if (config.isPresent() && !(isOrdered && config.get(ORDERED).text("").equals("false"))) {
+        boolean mustOrder = isOrdered && config.get(ORDERED).text("").equals("false");
+        if (config.isPresent() && !mustOrder && !mustRewriteConsumerGroup) {
             return;
         }
+        mustRewriteConsumerGroup = false;
         Map<String, Object> body = new LinkedHashMap<>(config.members());
         body.put("groupName", name);
         // In a request, attributes are a list of changes. An empty list keeps the current ones.
@@ -258,6 +288,7 @@ final class Topics {
 
     private void apply(Request update, Json config, String object, String details) {
         if (isReplica) {
+            behindSince.putIfAbsent(brokerGroup, context.seconds());
             throw new Failure(address + " has not replicated " + object + " yet");
         }
         context.call(address, update);

@@ -6,6 +6,7 @@ import static dev.rmq.agent.remoting.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESER
 import static dev.rmq.agent.remoting.RequestCode.GET_BROKER_CONFIG;
 import static dev.rmq.agent.remoting.RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP;
 import static dev.rmq.agent.remoting.RequestCode.UPDATE_AND_CREATE_TOPIC;
+import static dev.rmq.agent.remoting.RequestCode.UPDATE_BROKER_CONFIG;
 import static dev.rmq.agent.tools.FakeCluster.recorded;
 
 import static org.junit.Assert.assertEquals;
@@ -63,7 +64,8 @@ public class TopicsTest {
 
     private void addBroker(String address, String role) {
         cluster.respond(
-                address, GET_BROKER_CONFIG, "brokerName=mq-broker\nbrokerRole=" + role + "\n");
+                address, GET_BROKER_CONFIG, "brokerPermission=4\nbrokerRole=" + role + "\n");
+        cluster.respond(address, UPDATE_BROKER_CONFIG, "");
         cluster.handle(address, GET_ALL_TOPIC_CONFIG, request -> body("topicConfigTable", topics));
         cluster.handle(
                 address,
@@ -128,6 +130,27 @@ public class TopicsTest {
                     "topic in 1",
                     "group billing");
         }
+    }
+
+    @Test
+    public void raisesTheMastersVersionsWhenAReplicaIsStalled() {
+        cluster.respond(REPLICA, GET_ALL_TOPIC_CONFIG, "{\"topicConfigTable\":{}}");
+        cluster.handle(
+                MASTER,
+                UPDATE_BROKER_CONFIG,
+                request -> {
+                    addBroker(REPLICA, "SLAVE");
+                    return FakeCluster.response(0, "{}", "");
+                });
+        assertPrints(
+                "Waiting: mq-broker-1 has not replicated topic orders yet\n"
+                        + "mq-broker: a replica is stalled; forcing a metadata sync\n"
+                        + "mq-broker: updated consumer group billing\n",
+                "topic orders 2",
+                "group billing");
+        assertEquals(
+                asList("30s " + MASTER + " {} brokerPermission=4"),
+                cluster.requests(UPDATE_BROKER_CONFIG));
     }
 
     @Test
