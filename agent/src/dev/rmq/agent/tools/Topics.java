@@ -40,6 +40,9 @@ final class Topics {
     /** For each broker group, when one of its replicas was first found to lack an object. */
     private final Map<String, Long> behindSince = new LinkedHashMap<>();
 
+    /** The broker groups in which the current pass found such a replica. */
+    private final Set<String> behind = new LinkedHashSet<>();
+
     /** The broker that is being reconciled. */
     private String address;
 
@@ -110,6 +113,8 @@ final class Topics {
     private List<String> reconcileAll() {
         List<String> pending = new ArrayList<>();
         warnings.clear();
+        behindSince.keySet().retainAll(behind);
+        behind.clear();
         for (String broker : context.addresses("BROKERS")) {
             try {
                 reconcile(broker);
@@ -288,6 +293,7 @@ final class Topics {
 
     private void apply(Request update, Json config, String object, String details) {
         if (isReplica) {
+            behind.add(brokerGroup);
             behindSince.putIfAbsent(brokerGroup, context.seconds());
             throw new Failure(address + " has not replicated " + object + " yet");
         }
