@@ -26,6 +26,11 @@ fn with_other_build(manifests: &str) -> String {
     )
 }
 
+/// Returns the manifests without the `ConfigMap` that holds the agent.
+fn without_jar(manifests: &str) -> String {
+    manifests.split("---\n").filter(|object| !object.contains("\nbinaryData:")).collect::<Vec<_>>().join("---\n")
+}
+
 #[test]
 fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed() {
     let values = read("tests/e2e/values/small.yaml") + "topics: [{name: orders}]\n";
@@ -39,11 +44,10 @@ fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed(
 #[test]
 fn a_proxy_that_a_script_started_only_restarts() {
     let new = render("mode: standalone\nproxy: {enabled: true}\n");
-    let without_agent: Vec<&str> = new.split("---\n").filter(|object| !object.contains("\nbinaryData:")).collect();
     let volume =
         new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
     let old = edited(
-        &without_agent.join("---\n"),
+        &without_jar(&new),
         &[
             (&volume, ""),
             ("        - name: rmq-agent\n          mountPath: /opt/rmq-agent\n          readOnly: true\n", ""),
@@ -64,14 +68,13 @@ fn a_proxy_that_a_script_started_only_restarts() {
 fn only_the_released_join_script_is_equivalent_to_the_agent() {
     let new = render("mode: standalone\nnamesrv: {join: ['old:9876']}\n");
     let lists_the_script = |script: &str| {
-        let without_agent: Vec<&str> = new.split("---\n").filter(|object| !object.contains("\nbinaryData:")).collect();
         let argument = format!("        - {}\n", serde_json::Value::from(script));
         let edits = [
             ("- /opt/rmq-agent/run.sh", "- -c"),
             ("        - join\n", argument.as_str()),
             ("mountPath: /opt/rmq-agent", "mountPath: /unused"),
         ];
-        let assessment = assess(&edited(&without_agent.join("---\n"), &edits), &new);
+        let assessment = assess(&edited(&without_jar(&new), &edits), &new);
         assessment.not_assessed.iter().any(|remark| format!("{remark:?}").contains("initContainers[join].args[0]"))
     };
     assert!(!lists_the_script(&read("tests/plan/released-join.txt")));

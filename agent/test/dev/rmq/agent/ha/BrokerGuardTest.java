@@ -117,6 +117,28 @@ public class BrokerGuardTest {
     }
 
     @Test
+    public void liftsAFenceAtOnceWhenNoReplicaIsInSync() {
+        start(true);
+        lead();
+        servers.controller(0, 4, "0").config(LOCAL, 1001, "b2", 6).run(2000);
+        assertFalse(servers.sent(UPDATE_BROKER_CONFIG).isEmpty());
+    }
+
+    @Test
+    public void keepsTheFenceOfARequestedSwitchoverWhenNoReplicaIsInSync() {
+        start(true);
+        lead();
+        servers.config(LOCAL, 2, "b0", 6).run(2000);
+        servers.respond("c0:9878", CONTROLLER_GET_SYNC_STATE_DATA, Response.of(Outcome.UNREACHABLE))
+                .run(7000);
+        assertTrue(servers.log.toString(), servers.log.toString().contains("for a switchover"));
+        servers.controller(0, 4, "0").config(LOCAL, 1001, "b2", 6).run(14_000);
+        assertEquals(Collections.emptyList(), servers.sent(UPDATE_BROKER_CONFIG));
+        servers.run(15_000);
+        assertFalse(servers.sent(UPDATE_BROKER_CONFIG).isEmpty());
+    }
+
+    @Test
     public void fencesItselfForUnreachableReplicasButNotForBusyOnes() {
         start(true);
         servers.controller(0, 4, "012").status(LOCAL, MASTER).config(LOCAL, 2, "b0", 6);
