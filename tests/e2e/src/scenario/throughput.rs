@@ -17,6 +17,9 @@ const WARM_UP: Duration = Duration::from_secs(20);
 const ROUND: Duration = Duration::from_secs(4);
 const ROUNDS: usize = 21;
 
+/// The sorted rounds that bound the median with at least 95 % confidence (a sign test on 21 samples).
+const CONFIDENCE_RANKS: [usize; 2] = [5, 15];
+
 /// Returns the median, over all rounds, of the throughput of `tuned` divided by that of `stock`.
 pub fn ratio(tuned: &Release, stock: &Release, measured: &mut Measured) -> Result<f64> {
     let sides = [Producers::warmed_up(tuned)?, Producers::warmed_up(stock)?];
@@ -34,6 +37,8 @@ pub fn ratio(tuned: &Release, stock: &Release, measured: &mut Measured) -> Resul
         format!("{SENDERS} producers: {tuned:.0} messages a second, and {stock:.0} with the stock configuration"),
     );
     note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
+    let [low, high] = CONFIDENCE_RANKS.map(|rank| ratios[rank]);
+    note(measured, format!("throughput: the 95 % confidence interval of the median is {low:.2} to {high:.2}"));
     Ok(ratio)
 }
 
