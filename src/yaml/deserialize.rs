@@ -191,7 +191,8 @@ mod tests {
 
     #[test]
     fn a_struct_is_read_from_a_sequence_but_not_from_a_scalar() {
-        let numbers = |numbers: &[i64]| Node::generated(numbers.iter().map(|n| Node::generated(*n)).collect::<Vec<_>>());
+        let numbers =
+            |numbers: &[i64]| Node::generated(numbers.iter().map(|n| Node::generated(*n)).collect::<Vec<_>>());
         let range = |node: &Node| std::ops::RangeInclusive::<i64>::deserialize(node).map_err(|error| error.to_string());
         assert_eq!(range(&numbers(&[1, 2])), Ok(1..=2));
         assert_eq!(range(&numbers(&[1])), Err("missing field `end`".to_owned()));
