@@ -65,6 +65,13 @@ impl Scratch {
         std::fs::create_dir_all(&path).with_context(|| format!("cannot make {}", path.display()))?;
         Ok(path)
     }
+
+    /// Creates a subdirectory without the files that an earlier scenario left in it.
+    pub fn empty_folder(&self, name: &str) -> Result<PathBuf> {
+        let path = self.folder(name)?;
+        std::fs::remove_dir_all(&path).with_context(|| format!("cannot remove {}", path.display()))?;
+        self.folder(name)
+    }
 }
 
 /// Mounts a tmpfs.

@@ -25,8 +25,8 @@ impl<'a> Desk<'a> {
     /// Puts `kubectl`, `rmq` and these programs on the path of a new folder.
     pub fn new(world: &'a World, name: &str, others: &[(&str, &Path)]) -> Result<Self> {
         let tools = &world.tools;
-        let folder = world.scratch.folder(name)?;
-        let programs = world.scratch.folder(&format!("{name}-path"))?;
+        let folder = world.scratch.empty_folder(name)?;
+        let programs = world.scratch.empty_folder(&format!("{name}-path"))?;
         let kubectl = tools.kubernetes.join("kubectl");
         let ours = [("kubectl", kubectl.as_path()), ("kubectl-rmq", &tools.rmq), ("rmq", &tools.rmq)];
         for (name, program) in ours.iter().chain(others) {
