@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use rmq::values;
 
 fn chart() -> std::path::PathBuf {

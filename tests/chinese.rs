@@ -15,9 +15,9 @@ use std::process::Stdio;
 
 use known::is_known;
 #[cfg(target_os = "linux")]
-use rmq::coredns::remarks::AFTERWARDS;
-use rmq::diagnostic::chinese::{meaning, said_in_chinese, sentence};
+use rmq::clients::coredns::remarks::AFTERWARDS;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
+use rmq::i18n::chinese::{meaning, said_in_chinese, sentence};
 
 /// Returns every sentence with gaps in the code below a folder, as `say!` has them.
 fn templates(folder: &Path) -> Vec<String> {

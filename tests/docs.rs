@@ -151,7 +151,7 @@ fn github_runs_the_first_message_of_the_readme() {
 #[test]
 fn the_readme_names_the_versions_that_tests_run() {
     let mut files = [
-        "tests/judges/kubernetes/go.mod",
+        "tests/tools/kubernetes/go.mod",
         "xtask/src/judges/go.rs",
         "xtask/src/judges/nodes/mod.rs",
         "xtask/src/judges/rocketmq.rs",
@@ -253,7 +253,7 @@ fn commands_that_pages_show_run() {
         if page != "README.md" {
             // The page is about single commands: values with two groups serve all of them.
             std::fs::copy(root().join("examples/two-groups.yaml"), folder.join("values.yaml")).unwrap();
-            let corefile = root().join("tests/coredns/stock/kubeadm.corefile");
+            let corefile = root().join("tests/data/coredns/stock/kubeadm.corefile");
             std::fs::copy(corefile, folder.join("Corefile")).unwrap();
             for file in ["metadata.json", "plain_acl.yml"] {
                 std::fs::copy(root().join("tests/import").join(file), folder.join(file)).unwrap();
@@ -376,10 +376,12 @@ fn the_argo_cd_plugin_renders_the_document_of_its_guide() {
 
 #[test]
 fn the_post_render_page_names_every_field_of_the_configuration() {
-    fn paths(fields: rmq::settings::Fields, parent: &str) -> Vec<String> {
+    fn paths(fields: rmq::values::schema::Fields, parent: &str) -> Vec<String> {
         fields.iter().copied().flatten().fold(Vec::new(), |mut all, field| {
             match field.kind {
-                rmq::settings::Kind::Section(below) => all.extend(paths(below, &format!("{parent}{}.", field.name))),
+                rmq::values::schema::Kind::Section(below) => {
+                    all.extend(paths(below, &format!("{parent}{}.", field.name)))
+                }
                 _ => all.push(format!("{parent}{}", field.name)),
             }
             all
@@ -387,7 +389,7 @@ fn the_post_render_page_names_every_field_of_the_configuration() {
     }
     for page in ["docs/post-render.md", "docs/zh/post-render.md"] {
         let text = read(&root().join(page));
-        for path in paths(rmq::passes::config::FIELDS, "") {
+        for path in paths(rmq::post_render::config::FIELDS, "") {
             assert!(text.contains(&format!("| `{path}` |")), "{page}: {path}");
         }
     }

@@ -11,12 +11,12 @@ use std::path::{Path, PathBuf};
 use normalized::normalized;
 use rendering::{read, render_only, render_sound, sound};
 use rmq::cluster::Role;
-use rmq::install::Typed;
+use rmq::i18n::Language;
+use rmq::k8s::schema;
 use rmq::output::manifest;
 use rmq::pipeline::Manifests;
 use rmq::render::Rendered;
-use rmq::settings::Language;
-use rmq::typed;
+use rmq::render::install_notes::Typed;
 use rmq::yaml::{self, Node};
 
 /// Everything that is printed for one example.
@@ -64,7 +64,7 @@ fn examples() -> Vec<Example> {
 
 #[test]
 fn examples_render_what_the_golden_files_hold() {
-    let folder = root().join("tests/golden");
+    let folder = root().join("tests/data/golden");
     let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut known = Vec::new();
     let mut changed = Vec::new();
@@ -205,8 +205,8 @@ fn every_object_fits_its_kubernetes_type() {
             {
                 continue;
             }
-            assert!(typed::knows(object.api_version, object.kind), "{} is not checked", object.kind);
-            let found = typed::check(&read(&object.text));
+            assert!(schema::knows(object.api_version, object.kind), "{} is not checked", object.kind);
+            let found = schema::check(&read(&object.text));
             assert!(found.is_empty(), "{}, {}/{}: {found:#?}", example.name, object.kind, object.name);
         }
     }
@@ -262,7 +262,7 @@ fn a_planted_fault_is_found_at_its_place() {
             object.text.lines().position(|line| line == fault.line).unwrap_or_else(|| panic!("{}", fault.line));
         let line = position + fault.by.matches('\n').count() + 1;
         let text = object.text.replacen(&format!("\n{}\n", fault.line), &format!("\n{}\n", fault.by), 1);
-        let found = typed::check(&read(&text));
+        let found = schema::check(&read(&text));
         let found: Vec<_> = found.iter().collect();
         assert_eq!(found.len(), 1, "{}: {found:#?}", fault.path);
         assert_eq!(found[0].code.to_string(), fault.code, "{}", fault.path);
@@ -276,7 +276,8 @@ fn a_planted_fault_is_found_at_its_place() {
 #[test]
 fn every_setting_of_a_proxy_is_a_key_of_rocketmq() {
     use rmq::rocketmq::{Version, keys};
-    let golden = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/proxies.yaml")).unwrap();
+    let golden =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/proxies.yaml")).unwrap();
     let file = golden.lines().skip_while(|line| !line.contains("rmq-proxy.json: |")).skip(2);
     let names: Vec<&str> =
         file.take_while(|line| line.trim() != "}").map(|line| line.split('"').nth(1).unwrap()).collect();

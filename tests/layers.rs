@@ -198,7 +198,7 @@ fn no_edge_takes_the_command_line_along_but_the_one_that_is_it() {
     ] {
         let Some(crates) = crates(arguments) else { return };
         assert!(crates.contains("minijinja"), "{crates:?}");
-        assert!(!crates.contains("k8s-openapi"), "its types are a table here: src/typed");
+        assert!(!crates.contains("k8s-openapi"), "its types are a table here: src/k8s/schema");
         let found = crates.iter().any(|name| name.starts_with("clap") || name == "annotate-snippets");
         assert_eq!(found, has_command_line, "{arguments:?}: {crates:?}");
     }
@@ -239,7 +239,7 @@ fn unsafe_code_stands_where_the_map_says_and_gives_its_reason() {
             {
                 continue;
             }
-            let is_allowed = ["edges/helm-wasm/", "edges/launcher/", "src/machine/closed.rs", "src/cli/io/sandbox.rs"]
+            let is_allowed = ["edges/helm-wasm/", "edges/launcher/", "src/sys/closed.rs", "src/cli/io/sandbox.rs"]
                 .iter()
                 .any(|edge| path.starts_with(edge));
             assert!(is_allowed, "{path}:{} is unsafe", number + 1);

@@ -9,11 +9,11 @@ use std::fs;
 use std::path::Path;
 
 use casebook::faults::{self, expected};
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 
 fn folder() -> &'static Path {
-    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lint"))
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lint"))
 }
 
 /// Returns the findings as the files write them down: severity, code and the line.

@@ -6,13 +6,13 @@
 
 use std::path::Path;
 
+use rmq::analysis::survival::{Loss, Setup, survive};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::model::Model;
-use rmq::cluster::survival::{Loss, Setup, survive};
-use rmq::map::{Look, Picture, Width, svg};
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
+use rmq::output::diagram::{Look, Picture, Width, svg};
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 fn picture(text: &str) -> Picture {
@@ -118,7 +118,7 @@ fn values_of<'a>(map: &'a str, attribute: &str) -> Vec<&'a str> {
 fn our_own_manifests_have_the_map_of_their_values() {
     for example in ["minimal", "by-address", "laptop", "two-groups", "proxies", "console"] {
         let read = |path: String| std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
-        let theirs = map_of(&read(format!("tests/golden/{example}.yaml")));
+        let theirs = map_of(&read(format!("tests/data/golden/{example}.yaml")));
         let ours = every_look(&picture(&read(format!("examples/{example}.yaml")))).swap_remove(0);
         // Who exports metrics is a Pod only of some versions, and the toolbox is a tool.
         let pods =
@@ -130,7 +130,7 @@ fn our_own_manifests_have_the_map_of_their_values() {
 
 #[test]
 fn a_finding_stands_at_the_pods_that_it_hurts() {
-    let map = map_of(include_str!("lint/addresses-inside.yaml"));
+    let map = map_of(include_str!("data/lint/addresses-inside.yaml"));
     assert_eq!(values_of(&map, "data-pod"), ["broker-a-0", "broker-b-0", "dashboard"]);
     assert!(map.contains("data-finding=\"RMQ510\" data-line=\"14\""), "{map}");
     // Nothing says who comes in, so nobody is drawn.
@@ -139,7 +139,7 @@ fn a_finding_stands_at_the_pods_that_it_hurts() {
 
 #[test]
 fn a_finding_in_a_config_file_stands_only_at_those_who_read_it() {
-    let map = map_of(include_str!("lint/grown.yaml"));
+    let map = map_of(include_str!("data/lint/grown.yaml"));
     // One ConfigMap holds the files of three controllers, the proxies and the dashboard.
     let marks = |code: &str| map.matches(&format!("{code}: ")).count();
     assert_eq!((marks("RMQ414"), marks("RMQ335")), (3, 1), "{map}");
@@ -161,13 +161,13 @@ fn a_box_has_one_badge_with_a_count_and_a_sidecar_has_no_box() {
 
 #[test]
 fn no_client_of_manifests_with_errors_is_said_to_work() {
-    let healthy = include_str!("lint/healthy.yaml");
+    let healthy = include_str!("data/lint/healthy.yaml");
     assert!(map_of(healthy).contains("class=\"good\" data-from"));
-    let shut = include_str!("lint/healthy-outside.yaml").replace(", nodePort: 30080", "");
+    let shut = include_str!("data/lint/healthy-outside.yaml").replace(", nodePort: 30080", "");
     assert!(map_of(&shut).contains("the name servers are not open outside"));
-    let lost = include_str!("lint/healthy-outside.yaml").replace("namesrvAddr=", "namesrvAddr=10.0.0.1:9876,");
+    let lost = include_str!("data/lint/healthy-outside.yaml").replace("namesrvAddr=", "namesrvAddr=10.0.0.1:9876,");
     assert!(map_of(&lost).contains("does not work: RMQ203"));
-    assert!(!map_of(include_str!("lint/grown.yaml")).contains("class=\"good\" data-from"));
+    assert!(!map_of(include_str!("data/lint/grown.yaml")).contains("class=\"good\" data-from"));
 }
 
 #[test]

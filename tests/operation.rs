@@ -160,7 +160,7 @@ fn documented_smoke_tests_delete_the_jobs_whose_result_they_would_read() {
     for text in [
         include_str!("../README.md"),
         include_str!("../README.zh-CN.md"),
-        include_str!("golden/minimal.next-steps.txt"),
+        include_str!("data/golden/minimal.next-steps.txt"),
     ] {
         let lines: Vec<&str> = text.lines().collect();
         let steps = lines.windows(4).find(|steps| steps[1].contains("--only smoke-test")).unwrap();

@@ -4,8 +4,8 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Reach, Resolver, Verdict};
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 use Position::{OtherCluster, OtherNamespace, Outside, SameNamespace};

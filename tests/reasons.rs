@@ -5,11 +5,12 @@
 
 use std::collections::BTreeSet;
 
-use rmq::cluster::{RequestedRelease, checks};
+use rmq::analysis::lint::checks;
+use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::reasons::{self, At};
 use rmq::render::Rendered;
-use rmq::source::Sources;
+use rmq::render::rationale::{self, At};
 use rmq::values::Input;
 
 /// Returns every object of every example, the smoke test too.
@@ -34,8 +35,8 @@ fn every_reason_shows_in_an_object_of_its_template() {
     for template in templates {
         let of_template: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
         let found: Vec<At> =
-            of_template.iter().flat_map(|object| reasons::of(object)).map(|one| one.reason.at).collect();
-        let all = reasons::all(template);
+            of_template.iter().flat_map(|object| rationale::of(object)).map(|one| one.reason.at).collect();
+        let all = rationale::all(template);
         assert!(!all.is_empty(), "{template} has no reason");
         for reason in all {
             assert!(found.contains(&reason.at), "{template}: no {:?} in any example", reason.at);
@@ -46,7 +47,7 @@ fn every_reason_shows_in_an_object_of_its_template() {
 #[test]
 fn a_place_is_that_of_its_key() {
     for object in objects() {
-        let all = reasons::of(&object);
+        let all = rationale::of(&object);
         assert!(all.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
         for one in all {
             let text = &object.text[one.range.clone()];
@@ -59,7 +60,7 @@ fn a_place_is_that_of_its_key() {
 #[test]
 fn every_reason_is_told_in_both_languages_and_its_rule_exists() {
     let templates: BTreeSet<&str> = objects().iter().map(|object| object.template).collect();
-    for reason in templates.into_iter().flat_map(reasons::all) {
+    for reason in templates.into_iter().flat_map(rationale::all) {
         assert!(reason.text.ends_with('.') && reason.text_zh.ends_with('。'), "{reason:?}");
         let is_rule = |rule: &str| checks::ALL.iter().any(|check| check.code.to_string() == rule);
         assert!(reason.rule.is_none_or(is_rule), "{reason:?}");

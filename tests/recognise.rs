@@ -8,10 +8,10 @@ use std::path::Path;
 use rmq::cluster::Role;
 use rmq::cluster::recognise::{Config, Finder, Found, Image, Listener, Part, Workload};
 use rmq::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, RequestedRelease};
-use rmq::documents;
+use rmq::diagnostic::source::Sources;
+use rmq::k8s::documents;
 use rmq::output::manifest;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::{Exposure, Input};
 
 struct Example {

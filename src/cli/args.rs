@@ -6,8 +6,8 @@
 use std::ffi::OsString;
 
 use crate::diagnostic::Diagnostics;
+use crate::diagnostic::redact::{Text, hide};
 use crate::output::MessageFormat;
-use crate::secret::{Text, hide};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Command};
 

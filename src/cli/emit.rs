@@ -2,12 +2,13 @@
 
 use std::cmp::Reverse;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, chinese, code, say};
-use crate::documents;
+use crate::diagnostic::source::Sources;
+use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
+use crate::i18n::Language;
+use crate::i18n::chinese;
+use crate::k8s::documents;
 use crate::output::text::{Colour, Context};
 use crate::output::{MessageFormat, concise, github, grouped, json, one_line, sarif, text};
-use crate::settings::Language;
-use crate::source::Sources;
 use crate::values::{self, Input};
 
 use crate::cli::Caller;

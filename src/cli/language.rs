@@ -1,9 +1,10 @@
 //! What the program says beside findings, in the language of the user.
 
 use crate::cli::io;
-use crate::diagnostic::{Sentence, chinese};
+use crate::diagnostic::Sentence;
+use crate::i18n::Language;
+use crate::i18n::chinese;
 use crate::output::report::Tongue;
-use crate::settings::Language;
 
 /// Returns a sentence in Chinese, if the user reads Chinese and it is known.
 pub(crate) fn translated(english: &str) -> Option<String> {

@@ -1,8 +1,9 @@
 //! What is behind a code: the page of its rule.
 
-use crate::diagnostic::{chinese, code};
-use crate::lint;
-use crate::settings::Language;
+use crate::analysis::lint;
+use crate::diagnostic::code;
+use crate::i18n::Language;
+use crate::i18n::chinese;
 
 /// The pages of the rules that hold for values too, in both languages.
 macro_rules! pages {
@@ -51,7 +52,7 @@ pub(crate) fn of_rule(code: &str, language: Language) -> [String; 2] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::checks;
+    use crate::analysis::lint::checks;
 
     #[test]
     fn every_rule_has_a_page_in_both_languages() {

@@ -4,9 +4,9 @@ use serde::Serialize;
 
 use crate::cluster::reach::{Access, Position, Reach, Verdict};
 use crate::diagnostic::Diagnostics;
-use crate::settings::Said;
+use crate::i18n::Said;
 
-pub(super) const POSITIONS: [Position; 4] =
+pub(crate) const POSITIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
 /// An answer names at most this many objects.
@@ -19,17 +19,17 @@ pub struct Connectivity {
     /// The addresses.
     pub access: Access,
     /// In the order of [`POSITIONS`].
-    pub(super) obstacles: [Obstacles; 4],
-    pub(super) assumptions: Assumptions,
+    pub(crate) obstacles: [Obstacles; 4],
+    pub(crate) assumptions: Assumptions,
 }
 
 /// Warnings about what a client program needs and the input does not show.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Assumptions {
+pub(crate) struct Assumptions {
     /// The namespace and the cluster domain, which only clients in the Kubernetes cluster use.
-    pub(super) dns: Diagnostics,
+    pub(crate) dns: Diagnostics,
     /// ACL and TLS.
-    pub(super) security: Diagnostics,
+    pub(crate) security: Diagnostics,
 }
 
 /// Whether a client at one position can connect, and what it needs.
@@ -74,24 +74,24 @@ pub(crate) enum AllowedSource {
 
 /// The worst obstacle on each route from one position.
 #[derive(Clone, Debug)]
-pub(super) struct Obstacles {
+pub(crate) struct Obstacles {
     /// To name servers and brokers.
-    pub(super) brokers: Option<Obstacle>,
+    pub(crate) brokers: Option<Obstacle>,
     /// Through the remoting port of proxies.
-    pub(super) remoting: Option<Obstacle>,
+    pub(crate) remoting: Option<Obstacle>,
     /// Through the gRPC port of proxies.
-    pub(super) grpc: Option<Obstacle>,
+    pub(crate) grpc: Option<Obstacle>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Obstacle {
-    pub(super) effect: Effect,
-    pub(super) reason: Reason,
-    pub(super) objects: Vec<String>,
+pub(crate) struct Obstacle {
+    pub(crate) effect: Effect,
+    pub(crate) reason: Reason,
+    pub(crate) objects: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Effect {
+pub(crate) enum Effect {
     OnlyFrom(Vec<AllowedSource>),
     Unknown,
     /// Some Pods of a role are unreachable.
@@ -100,14 +100,14 @@ pub(super) enum Effect {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Reason {
-    pub(super) text: Said,
-    pub(super) remedy: Option<Said>,
+pub(crate) struct Reason {
+    pub(crate) text: Said,
+    pub(crate) remedy: Option<Said>,
 }
 
 impl Obstacle {
     /// Returns the worse of two obstacles on one route, or the first if they are equally bad.
-    pub(super) fn and(self, other: Self) -> Self {
+    pub(crate) fn and(self, other: Self) -> Self {
         let rank = |effect: &Effect| match effect {
             Effect::OnlyFrom(_) => 0,
             Effect::Unknown => 1,
@@ -151,11 +151,11 @@ impl Connectivity {
         answer
     }
 
-    pub(super) fn by_brokers(&self, position: Position) -> Answer {
+    pub(crate) fn by_brokers(&self, position: Position) -> Answer {
         Answer::new(self.access.reach_brokers(position), self.at(position).brokers.as_ref())
     }
 
-    pub(super) fn by_grpc(&self, position: Position) -> Answer {
+    pub(crate) fn by_grpc(&self, position: Position) -> Answer {
         Answer::new(self.access.reach_by_grpc(position), self.at(position).grpc.as_ref())
     }
 

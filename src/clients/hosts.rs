@@ -3,13 +3,13 @@
 use std::net::Ipv4Addr;
 use std::ops::Range;
 
+use crate::clients::coredns::{Record, addressed};
+use crate::clients::managed_block::{self, Markers, Stretch};
 use crate::cluster::Release;
 use crate::cluster::reach::Access;
-use crate::coredns::{Record, addressed};
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
-use crate::marked::{self, Markers, Stretch};
-use crate::source::{Location, SourceId, Sources, Span};
-use crate::words::words;
+use crate::macros::words;
 
 words! {
     /// Whose hosts file it is.
@@ -84,7 +84,7 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
     let text = readable(sources, file)?;
     let markers = Markers::of(&cluster.release);
     let ours = markers.range(text).map_err(|marker| broken_marker(file, &marker, &markers))?.unwrap_or(0..0);
-    let others = marked::lines(text).filter(|(_, bytes)| !ours.contains(&bytes.start));
+    let others = managed_block::lines(text).filter(|(_, bytes)| !ours.contains(&bytes.start));
     let conflicts: Diagnostics =
         others.filter_map(|(line, bytes)| conflict(&records, line, bytes.start, file)).collect();
     if !conflicts.is_empty() {

@@ -3,5 +3,6 @@
 pub mod addresses;
 pub mod code;
 pub mod connectivity;
-pub(crate) mod discovery;
+pub mod coredns;
 pub mod hosts;
+pub mod managed_block;

@@ -1,7 +1,7 @@
 //! Where clients outside the Kubernetes cluster come in.
 
 use super::{Advertised, Fact, naming};
-use crate::settings::PortRange;
+use crate::k8s::PortRange;
 use crate::values::{Exposure, LoadBalancer};
 
 /// How clients outside the Kubernetes cluster come in.

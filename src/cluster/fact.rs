@@ -2,8 +2,8 @@
 
 use std::ops::Deref;
 
+use crate::diagnostic::source::Location;
 use crate::diagnostic::{Code, Diagnostic, Sentence, Severity};
-use crate::source::Location;
 
 /// A fact about a cluster: its value, the field that says it, and the place in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]

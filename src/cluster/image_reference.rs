@@ -1,6 +1,6 @@
 //! References to images at a mirror registry.
 
-pub use crate::settings::format::Reference;
+pub use crate::values::schema::format::Reference;
 
 /// Returns a reference at a mirror registry in place of its own registry; without a mirror, or at it, as it is.
 pub fn mirrored(registry: &str, reference: &str) -> String {

@@ -1,6 +1,6 @@
 //! Why the parts of RocketMQ open ports.
 
-use crate::words::words;
+use crate::macros::words;
 
 words! {
     /// Why a port is open, with the words for messages.

@@ -2,8 +2,8 @@
 
 use super::Listener;
 use super::{Entrance, Fact};
+use crate::macros::words;
 use crate::rocketmq::ports;
-use crate::words::words;
 
 words! {
     /// What `brokerIP1` is: the address that name servers hand to every client.

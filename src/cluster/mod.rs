@@ -6,7 +6,6 @@
 //! [`Fact`].
 
 pub(crate) mod agent;
-pub mod checks;
 mod console;
 mod encryption;
 mod external;
@@ -16,10 +15,10 @@ mod listener;
 mod members;
 pub mod model;
 pub mod naming;
+pub mod node_ports;
 pub mod reach;
 mod resolve;
 mod role;
-pub mod survival;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -33,13 +32,14 @@ pub use resolve::{RequestedRelease, certificate_command, password_command, resol
 pub use role::Role;
 
 /// Where the first release had it: programs may name it so.
+#[cfg(not(test))]
 #[doc(hidden)]
-pub use crate::foreign as recognise;
+pub use crate::compat::cluster::*;
 
-use crate::patches::Patch;
+use crate::k8s::patch::Patch;
+use crate::k8s::{PortRange, Quantity};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::Table;
-use crate::settings::{PortRange, Quantity};
 use crate::values::{
     Acknowledge, Acl, Alerts, AntiAffinity, ConsumerGroup, Coordinator, Dashboard, DnsStrategy, Mode, OnConfigChange,
     Pairs, Persistence, PodMonitor, ServiceType, Tls, Topic, Workload,

@@ -4,12 +4,12 @@
 //!
 //! **Invariant:** a message never holds a value that the field table marks as secret, nor quotes one that looks like it.
 
-#[cfg(feature = "chinese")]
-pub mod chinese;
 pub mod code;
 mod edit;
+pub mod redact;
 pub mod sentence;
 pub(crate) mod shell;
+pub mod source;
 mod suggest;
 
 pub use code::Code;
@@ -18,9 +18,13 @@ pub(crate) use sentence::say;
 pub use sentence::{Gap, Sentence};
 pub use suggest::nearest;
 
-use crate::secret::{Text, hide};
-use crate::source::Location;
-use crate::words::words;
+#[cfg(all(not(test), feature = "chinese"))]
+#[doc(hidden)]
+pub use crate::compat::diagnostic::*;
+
+use crate::diagnostic::redact::{Text, hide};
+use crate::diagnostic::source::Location;
+use crate::macros::words;
 
 words! {
     /// How grave a finding is; messages begin with its word.

@@ -9,7 +9,7 @@ use std::ops::Deref;
 
 use serde::{Serialize, Serializer};
 
-use crate::secret::{Text, hide, hide_in_quotes};
+use crate::diagnostic::redact::{Text, hide, hide_in_quotes};
 
 /// A sentence that was said.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -187,7 +187,7 @@ impl<T: fmt::Display> PutText for &Put<&T> {
     }
 }
 
-/// Returns a sentence with these in its gaps. It must stand in src/diagnostic/chinese, too; a test names those that do not.
+/// Returns a sentence with these in its gaps. It must stand in src/i18n/chinese, too; a test names those that do not.
 macro_rules! say {
     ($template:literal $(, $gap:expr)* $(,)?) => {
         $crate::diagnostic::Sentence::new($template, vec![$({

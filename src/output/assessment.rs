@@ -2,9 +2,10 @@
 
 use super::escape::markdown as markdown_line;
 use super::{json, one_line};
-use crate::diagnostic::{Sentence, chinese};
-use crate::plan::{Assessment, Effect, Remark, Severity};
-use crate::settings::{Language, Said};
+use crate::analysis::plan::{Assessment, Effect, Remark, Severity};
+use crate::diagnostic::Sentence;
+use crate::i18n::chinese;
+use crate::i18n::{Language, Said};
 
 const UNCHANGED: Said = Said("Nothing changes.", "没有任何变化。");
 const UNCHANGED_SO_FAR: Said = Said("Nothing changes in the objects that were compared.", "已比较的对象没有任何变化。");

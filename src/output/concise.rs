@@ -2,8 +2,8 @@
 
 use super::one_line;
 use super::positions::Positions;
+use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics};
-use crate::source::Sources;
 
 /// Returns one line for each finding; one without a place begins with `rmq`.
 pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
@@ -22,7 +22,7 @@ pub(super) fn line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: 
 mod tests {
     use super::*;
     use crate::diagnostic::code;
-    use crate::source::{Location, Span};
+    use crate::diagnostic::source::{Location, Span};
 
     #[test]
     fn a_finding_is_one_line_whatever_its_message_holds() {

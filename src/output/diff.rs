@@ -3,7 +3,7 @@
 use similar::TextDiff;
 
 use super::escape::visible;
-use crate::secret::{Text, hide};
+use crate::diagnostic::redact::{Text, hide};
 
 /// Lines around each change.
 const CONTEXT: usize = 3;

@@ -5,9 +5,9 @@
 use std::ops::Range;
 
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::redact::words::{Words, word_texts, words, yaml_key};
+use crate::diagnostic::redact::{is_free_text, is_name};
 use crate::rocketmq::keys::{ConfigFile, versions_with};
-use crate::secret::words::{Words, word_texts, words, yaml_key};
-use crate::secret::{is_free_text, is_name};
 
 /// Keys that hold free text in values or manifests, besides those of [`is_free_text`].
 const MORE_FREE_TEXT: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];

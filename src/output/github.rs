@@ -3,8 +3,8 @@
 use super::escape::{github_message, github_property};
 use super::positions::Positions;
 use super::with_help;
+use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
-use crate::source::Sources;
 
 /// Returns one command for each finding.
 pub(crate) fn commands(sources: &Sources, diagnostics: &Diagnostics) -> String {

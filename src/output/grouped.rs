@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::positions::Positions;
-use crate::diagnostic::{Diagnostic, Diagnostics, chinese};
-use crate::settings::{Language, Said};
-use crate::source::Sources;
+use crate::diagnostic::source::Sources;
+use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::i18n::chinese;
+use crate::i18n::{Language, Said};
 
 /// The most locations that are listed below the first.
 const MAX_LISTED: usize = 10;

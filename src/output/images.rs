@@ -3,9 +3,9 @@
 use super::addresses::{columns, sayer};
 use super::report::Translate;
 use crate::cluster::image_reference::{Reference, mirrored};
+use crate::macros::words;
 use crate::pipeline::ImageUse;
 use crate::render::shell_word;
-use crate::words::words;
 use crate::yaml::write;
 
 words! {

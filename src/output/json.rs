@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::positions::Positions;
+use crate::diagnostic::source::{Location, Position, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Gap, Label, Sentence};
-use crate::source::{Location, Position, Sources};
 
 /// One finding; absent facts are absent fields.
 #[derive(Debug, Serialize)]
@@ -143,7 +143,7 @@ fn place<'a>(positions: &Positions<'a>, location: Location) -> Option<FilePlace<
 mod tests {
     use super::*;
     use crate::diagnostic::code;
-    use crate::source::Span;
+    use crate::diagnostic::source::Span;
 
     #[test]
     fn absent_facts_are_absent_fields() {

@@ -3,10 +3,10 @@
 use serde::Serialize;
 
 use super::json;
+use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 pub use crate::render::MARK;
 use crate::render::Rendered;
-use crate::source::{Sources, Span};
 use crate::yaml::{self, Duplicates, Node};
 
 /// Returns the objects as a stream of YAML documents, each under the name of its template.

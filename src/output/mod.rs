@@ -9,6 +9,7 @@ pub mod addresses;
 #[cfg(feature = "chinese")]
 pub mod assessment;
 pub mod concise;
+pub mod diagram;
 #[cfg(feature = "cli")]
 pub mod diff;
 mod escape;
@@ -36,7 +37,7 @@ pub mod text;
 #[cfg(feature = "cli")]
 mod window;
 
-use crate::words::words;
+use crate::macros::words;
 pub(crate) use escape::one_line;
 
 /// Returns the message of a finding, and its help if it has one.

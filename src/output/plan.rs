@@ -1,8 +1,8 @@
 //! Formats a [`Plan`] alone. [`super::assessment`] prints the same with its evidence.
 
 use super::assessment;
-use crate::plan::Plan;
-use crate::settings::Language;
+use crate::analysis::plan::Plan;
+use crate::i18n::Language;
 
 /// Returns the plan as text.
 pub fn text(plan: &Plan, language: Language) -> String {

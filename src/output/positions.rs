@@ -1,7 +1,7 @@
 //! Lines and columns of many findings, computed in one pass over each text.
 
 use crate::diagnostic::Diagnostics;
-use crate::source::{Location, Position, Sources, in_order};
+use crate::diagnostic::source::{Location, Position, Sources, in_order};
 
 /// The positions of all locations in a list of findings.
 pub(super) struct Positions<'a> {
@@ -50,8 +50,8 @@ fn key(location: Location) -> [usize; 3] {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::diagnostic::source::Span;
     use crate::diagnostic::{Diagnostic, code};
-    use crate::source::Span;
 
     #[test]
     fn positions_equal_those_that_are_counted_one_by_one() {

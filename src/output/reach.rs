@@ -3,7 +3,7 @@
 use super::{json, one_line};
 use crate::clients::connectivity::{AllowedSource, Answer};
 use crate::cluster::reach::{Connection, Name, Position, Reach, Resolver, Verdict};
-use crate::settings::{Language, Said};
+use crate::i18n::{Language, Said};
 
 /// Returns the answer for one position as lines for people.
 pub fn text(reach: &Reach, language: Language) -> String {

@@ -3,10 +3,10 @@
 use serde::Serialize;
 
 use super::{one_line, report};
+use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report};
-use crate::documents::{self, Identity};
+use crate::k8s::documents::{self, Identity};
 use crate::pipeline::{Changed, Expansion, PostRendered};
-use crate::source::{Location, SourceId, Sources};
 use crate::yaml::Node;
 
 /// Returns the list that is printed; nothing when the stream is none, or nothing is to be said.

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use super::json::document;
 use super::positions::Positions;
 use super::{escape, with_help};
+use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
-use crate::source::Sources;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 

@@ -5,8 +5,10 @@ mod assumptions;
 use serde::Serialize;
 
 use super::{json, one_line};
-use crate::cluster::survival::{Assessment, Assumption, Cause, CutOff, Fate, Loss, Messages, Outcome, Reason, Sending};
-use crate::settings::{Language, Said};
+use crate::analysis::survival::{
+    Assessment, Assumption, Cause, CutOff, Fate, Loss, Messages, Outcome, Reason, Sending,
+};
+use crate::i18n::{Language, Said};
 
 const ONE_NODE: Said = Said("If any one node fails", "任意一个节点故障时");
 const TWO_NODES: Said = Said("If any two nodes fail", "任意两个节点同时故障时");

@@ -6,10 +6,10 @@ use annotate_snippets::{Annotation, AnnotationKind, Element, Group, Level, Origi
 
 use super::free_text::FreeText;
 use super::{one_line, window};
+use crate::diagnostic::redact;
+use crate::diagnostic::source::{Location, Source, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
-use crate::secret;
-use crate::settings::{Language, Said};
-use crate::source::{Location, Source, SourceId, Sources, Span};
+use crate::i18n::{Language, Said};
 
 const WIDTH: usize = 120;
 
@@ -57,7 +57,7 @@ fn found_in_texts(sources: &Sources, diagnostics: &Diagnostics) -> Vec<Location>
     let secrets = |source: SourceId| {
         let text = sources.text(source);
         let place = move |secret: Range<usize>| Location { source, span: Span::new(secret.start, secret.end) };
-        secret::places(text, secret::Text::Lines).into_iter().map(place)
+        redact::places(text, redact::Text::Lines).into_iter().map(place)
     };
     shown.into_iter().flat_map(secrets).collect()
 }

@@ -4,8 +4,8 @@
 
 use std::ops::Range;
 
-use crate::secret::MASK;
-use crate::source::{Source, Span};
+use crate::diagnostic::redact::MASK;
+use crate::diagnostic::source::{Source, Span};
 
 /// Places further apart than this get windows of their own.
 const REACH: usize = 30;

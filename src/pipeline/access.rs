@@ -3,15 +3,15 @@
 use super::described::{Described, described, one_of_several};
 use super::lint;
 use super::rendered::Stream;
+use crate::analysis::connectivity;
+use crate::analysis::discovery::{Finder, Found, Part, Workload};
 use crate::clients::connectivity::Connectivity;
-use crate::clients::discovery;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, RequestedRelease, Role};
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
-use crate::documents::{self, Identity};
-use crate::foreign::{Finder, Found, Part, Workload};
+use crate::k8s::documents::{self, Identity};
 use crate::render::{self, Rendered};
-use crate::source::{SourceId, Sources};
 use crate::values::Input;
 use crate::yaml::Node;
 
@@ -44,13 +44,13 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     let selection = select_cluster(&mut found, &trees, release);
     let unknown = found.parts.iter().filter(|part| part.role == Role::Broker && found.listens(part, 0).is_none());
     let left_out = unknown.filter_map(|part| left_out(&found, part)).collect();
-    let connectivity = discovery::connectivity(&found, &trees, release.known_namespace()).ok_or_else(no_broker);
+    let connectivity = connectivity::connectivity(&found, &trees, release.known_namespace()).ok_or_else(no_broker);
     Report::from(connectivity).after(left_out).after(selection).after(findings)
 }
 
 /// Keeps one of several independent clusters: the first that has the requested name and namespace.
 fn select_cluster(found: &mut Found, trees: &[Node], release: &RequestedRelease) -> Diagnostics {
-    let clusters = discovery::clusters(found, trees);
+    let clusters = connectivity::clusters(found, trees);
     let is_requested = |broker: &Workload| {
         let Identity { name, namespace, .. } = &broker.identity;
         let is_named =
@@ -77,11 +77,11 @@ fn from_values(cluster: &Cluster) -> Report<Connectivity> {
     let namespace = Some(cluster.release.namespace.as_str());
     let Report { value: objects, diagnostics } = super::objects(cluster, &[]);
     let rendered = objects.as_deref().map(discover_rendered);
-    let rendered = rendered.and_then(|(found, trees)| discovery::connectivity(&found, &trees, namespace));
+    let rendered = rendered.and_then(|(found, trees)| connectivity::connectivity(&found, &trees, namespace));
     let unpatched = if cluster.patches.is_empty() { None } else { render::render(cluster, &[]).ok() };
     let unpatched = unpatched.as_deref().map(discover_rendered);
-    let unpatched = unpatched.and_then(|(found, trees)| discovery::access(&found, &trees, namespace));
-    Report::done(discovery::for_values(Access::from(cluster), rendered, unpatched)).after(softened(&diagnostics))
+    let unpatched = unpatched.and_then(|(found, trees)| connectivity::access(&found, &trees, namespace));
+    Report::done(connectivity::for_values(Access::from(cluster), rendered, unpatched)).after(softened(&diagnostics))
 }
 
 fn discover_rendered(objects: &[Rendered]) -> (Found, Vec<Node>) {
@@ -93,7 +93,7 @@ fn discover_rendered(objects: &[Rendered]) -> (Found, Vec<Node>) {
 pub(super) fn discover(sources: &Sources, files: &[SourceId]) -> (Found, Vec<Node>) {
     let (mut finder, mut trees) = (Finder::default(), Vec::new());
     for document in files.iter().filter_map(|file| documents::split(*file, sources.text(*file)).ok()).flatten() {
-        let Some(tree) = document.read().ok().filter(|tree| !crate::lint::is_patch(tree)) else { continue };
+        let Some(tree) = document.read().ok().filter(|tree| !crate::analysis::lint::is_patch(tree)) else { continue };
         finder.look(trees.len(), &document, &tree);
         trees.push(tree);
     }

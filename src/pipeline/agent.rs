@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::discovery::agent;
 use crate::cluster::naming::{AGENT_VOLUME, SCRIPTLESS_SUFFIX};
-use crate::foreign::agent;
 use crate::yaml::{FieldPath, Node, Value};
 
 const POD: [&str; 3] = ["spec", "template", "spec"];

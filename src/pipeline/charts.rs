@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, say};
-use crate::documents::{self, Origin};
-use crate::source::{Location, SourceId, Sources};
+use crate::k8s::documents::{self, Origin};
 use crate::yaml::{Node, Value};
 
 /// Names the template behind each finding, and the values behind its line if the template is one of `templates`.

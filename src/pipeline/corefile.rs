@@ -1,11 +1,11 @@
 //! Values in, and perhaps a live Corefile; what the cluster DNS must have to answer the names of the cluster out.
 
+use crate::clients::coredns::merge::{self, Job};
+use crate::clients::coredns::{self, Strategy, remarks};
 use crate::cluster::reach::Access;
-use crate::coredns::merge::{self, Job};
-use crate::coredns::{self, Strategy, remarks};
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostics, Report};
-use crate::settings::Language;
-use crate::source::{SourceId, Sources};
+use crate::i18n::Language;
 
 /// A Corefile, or a stream of manifests that holds one, after the merge.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use super::lint::is_manifest;
 use crate::cluster::RequestedRelease;
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
-use crate::documents::{self, Identity};
-use crate::source::{SourceId, Sources};
+use crate::k8s::documents::{self, Identity};
 use crate::values::{self, Input};
 
 pub(super) enum Described {

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::{RequestedRelease, checks};
+use crate::cluster::RequestedRelease;
+use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
-use crate::documents::{self, Document, Identity, Object, Origin};
+use crate::k8s::documents::{self, Document, Identity, Object, Origin};
 use crate::render::{MARK, Rendered, SOURCE};
-use crate::source::Sources;
 use crate::values::{self, Input};
 use crate::yaml::write;
 
@@ -89,7 +89,7 @@ pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease
         rendered = rendered.zip(hook).map(|(rendered, hook)| [rendered, hook].concat());
     }
     diagnostics.sort();
-    let node_ports = checks::node_ports(&cluster);
+    let node_ports = crate::cluster::node_ports::taken(&cluster);
     Report { value: rendered.map(|objects| Made { objects, node_ports }), diagnostics }
 }
 

@@ -8,19 +8,20 @@ mod values;
 use std::collections::BTreeSet;
 
 use super::expand::{self, OwnObject};
-use crate::clients::discovery;
+use crate::analysis::connectivity;
+use crate::analysis::discovery::{ConfigText, Finder, Found};
+use crate::analysis::lint::checks;
+use crate::analysis::lint::{self, Left};
+use crate::analysis::survival::Setup;
 use crate::cluster::model::Model;
-use crate::cluster::survival::Setup;
-use crate::cluster::{Fact, Role, checks};
+use crate::cluster::{Fact, Role};
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
-use crate::documents::{self, Document, Identity};
-use crate::foreign::{ConfigText, Finder, Found};
-use crate::lint::{self, Left};
-use crate::source::{Location, SourceId, Sources, Span};
+use crate::k8s::documents::{self, Document, Identity};
 use crate::values::Input;
 use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 
-pub(super) use crate::documents::is_manifest;
+pub(super) use crate::k8s::documents::is_manifest;
 
 /// What was found in files.
 #[derive(Clone, Debug, Default)]
@@ -102,7 +103,7 @@ pub(super) fn addresses(sources: &Sources, files: &[SourceId]) -> (Found, Diagno
 /// `INVALID_YAML`.
 pub(super) fn setup(sources: &Sources, files: &[SourceId]) -> Report<Setup> {
     let Seen { done, found, texts } = look(sources, files, &BTreeSet::new());
-    let mut setup = Setup::of_manifests(&found, sources, &discovery::clusters(&found, &texts.trees));
+    let mut setup = Setup::of_manifests(&found, sources, &connectivity::clusters(&found, &texts.trees));
     let mut findings = checks::judge(setup.model());
     findings.extend(lint::judge(&found, sources, &texts.trees, &texts.loose).findings);
     setup.consider(&lint::causes(&findings), &lint::MESSAGE_LOSS);

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use super::agent;
 use crate::cluster::Cluster;
+use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
-use crate::patches::{Patch, Target};
+use crate::k8s::patch::{Patch, Target};
 use crate::render::{self, Component, Rendered};
-use crate::source::{Sources, Span};
 use crate::yaml::edit::{self, between};
 use crate::yaml::{self, Duplicates, Node, Value, write};
 
@@ -94,7 +94,7 @@ fn check(object: &Node) -> Diagnostics {
         Some(_) => found.clone(),
         None => found.clone().help("write it as the Kubernetes API describes this field"),
     };
-    crate::typed::check(object).iter().map(with_help).collect()
+    crate::k8s::schema::check(object).iter().map(with_help).collect()
 }
 
 /// The smoke test is rendered only when it is asked for, but a patch may always be for it.

@@ -1,12 +1,12 @@
 //! `plan`: turns both descriptions of a cluster into manifests, and compares them.
 
 use super::described::manifests;
+use crate::analysis::plan::{self, Assessment, Plan, Side};
 use crate::cluster::{RequestedRelease, naming};
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
-use crate::documents;
-use crate::passes::Config;
-use crate::plan::{self, Assessment, Plan, Side};
-use crate::source::{SourceId, Sources};
+use crate::k8s::documents;
+use crate::post_render::Config;
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node};
 

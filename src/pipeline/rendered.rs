@@ -1,7 +1,7 @@
 //! Rendered objects as input for the code that reads manifests.
 
+use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::render::Rendered;
-use crate::source::{Location, SourceId, Sources};
 
 /// Rendered objects in one multi-document YAML file. Its locations are not valid in the sources of the values.
 pub(super) struct Stream {

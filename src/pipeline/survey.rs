@@ -1,15 +1,14 @@
 //! Manifests of anyone, as whoever draws them wants them: what runs, who comes in, and what is wrong where.
 
 use super::lint::{Seen, judged};
-use crate::clients::discovery;
+use crate::analysis::connectivity;
+use crate::analysis::discovery::{ConfigText, FileId, Found, Place};
 use crate::cluster::Role;
 use crate::cluster::model::{Fault, Model};
 use crate::cluster::reach::Access;
+use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report, code};
-use crate::documents;
-use crate::early_return::only_if;
-use crate::foreign::{ConfigText, FileId, Found, Place};
-use crate::source::{Location, SourceId, Sources};
+use crate::k8s::documents;
 use crate::yaml::Node;
 
 /// What manifests tell of a cluster.
@@ -51,8 +50,10 @@ fn line(sources: &Sources, place: Location) -> usize {
 /// Who comes in is told by what brokers tell clients, and by the Services before them.
 fn entrances(found: &Found, model: &Model, trees: &[Node]) -> Option<Access> {
     let is_told = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !found.services.is_empty();
-    only_if(is_told)?;
-    let access = discovery::access(found, trees, None)?;
+    if !is_told {
+        return None;
+    }
+    let access = connectivity::access(found, trees, None)?;
     access.endpoints.iter().any(|end| end.role == Role::Broker).then_some(access)
 }
 
@@ -75,7 +76,7 @@ fn owners(Seen { found, texts, .. }: &Seen<'_>, place: Location) -> Vec<String> 
 
 /// Returns the workloads that an object makes, configures or leads to; of a config file at `at`, those that read it.
 fn workloads(found: &Found, place: &Place, at: Location) -> Vec<String> {
-    let name = |workload: &crate::foreign::Workload| workload.identity.name.clone();
+    let name = |workload: &crate::analysis::discovery::Workload| workload.identity.name.clone();
     if let Some(part) = found.parts_at(place).next() {
         return found.workload(part).map(name).into_iter().collect();
     }
@@ -88,7 +89,8 @@ fn workloads(found: &Found, place: &Place, at: Location) -> Vec<String> {
         let readers: Vec<String> = readers.filter_map(|part| found.workload(part)).map(name).collect();
         return if readers.is_empty() { found.mounting(&map.identity).map(name).collect() } else { readers };
     }
-    let behind =
-        |service| found.workloads.iter().filter(move |workload| crate::foreign::Service::selects(service, workload));
+    let behind = |service| {
+        found.workloads.iter().filter(move |workload| crate::analysis::discovery::Service::selects(service, workload))
+    };
     found.service_at(place).map(|service| behind(service).map(name).collect()).unwrap_or_default()
 }

@@ -3,10 +3,10 @@
 use super::described::{Described, described, one_of_several};
 use super::lint;
 use super::rendered::Stream;
-use crate::cluster::survival::{Assessment, Loss, Outcome, Setup};
+use crate::analysis::survival::{Assessment, Loss, Outcome, Setup};
 use crate::cluster::{Cluster, RequestedRelease};
+use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
-use crate::source::Sources;
 use crate::values::Input;
 
 /// Returns what comes of each loss: the inputs are values, or manifests of anyone.
@@ -118,7 +118,7 @@ mod of_manifests;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::survival::{CutOff, Messages, Reason, Sending};
+    use crate::analysis::survival::{CutOff, Messages, Reason, Sending};
 
     fn outcome(text: &str, loss: &Loss) -> Outcome {
         let mut sources = Sources::default();

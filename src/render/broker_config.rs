@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::own_metrics::OwnMetrics;
 use crate::cluster::model::Acknowledged;
-use crate::cluster::survival::FAILOVER_TIMERS;
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
+use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
 use crate::rocketmq::timer::Timer;
 use crate::values::Mode;

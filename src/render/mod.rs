@@ -5,15 +5,17 @@
 mod broker_config;
 mod environment;
 mod filters;
+pub mod install_notes;
 mod monitoring;
 mod objects;
 mod own_metrics;
+pub mod rationale;
 mod subtree;
 
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
 pub use crate::diagnostic::shell::shell_word;
-use crate::digest;
+use crate::k8s::digest;
 use environment::Templates;
 use objects::Object;
 pub use objects::{UID, deadline};

@@ -5,6 +5,7 @@
 //! **Invariant:** every fact stands beside its source: a path in the RocketMQ source tree with a version, an issue, or
 //! a run of the real program.
 
+mod failover;
 mod image;
 pub mod keys;
 pub mod ports;
@@ -12,5 +13,6 @@ pub mod properties;
 pub(crate) mod timer;
 pub mod version;
 
+pub(crate) use failover::FAILOVER_TIMERS;
 pub use image::Image;
 pub use version::Version;

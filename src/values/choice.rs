@@ -1,6 +1,6 @@
 //! Values that are one of a few words.
 
-use crate::words::words;
+use crate::macros::words;
 
 words! {
     /// How the members of a broker group stay equal.

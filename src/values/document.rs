@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::load::{Input, SIZE_LIMIT};
+use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, nearest, say};
-use crate::settings::shown::{clip, quote};
-use crate::source::{Location, SourceId};
+use crate::values::schema::shown::{clip, quote};
 use crate::yaml::{self, Chunk, Duplicates, Entry, Mapping, Node, Value, slip};
 
 /// The `apiVersion` of a wrapped document.

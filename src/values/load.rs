@@ -2,11 +2,11 @@
 
 use super::document::{self, Contribution, Located, Pairs};
 use super::{ROOT, Values, fields};
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostics, Report};
-use crate::settings::merge::{emptied, merge};
-use crate::settings::set::{Reading, apply};
-use crate::settings::{complete, decode, path, unquote, validate};
-use crate::source::{Location, SourceId, Sources, Span};
+use crate::values::schema::merge::{emptied, merge};
+use crate::values::schema::set::{Reading, apply};
+use crate::values::schema::{complete, decode, path, unquote, validate};
 use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node};
 
@@ -131,7 +131,7 @@ impl Loaded {
 /// fit its field.
 ///
 /// ```
-/// use rmq::source::Sources;
+/// use rmq::diagnostic::source::Sources;
 /// use rmq::values::{Input, load};
 ///
 /// let mut sources = Sources::new();

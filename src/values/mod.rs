@@ -4,15 +4,19 @@
 //! Checks between fields, and all knowledge of RocketMQ, belong to the cluster and not here.
 
 mod choice;
+pub(crate) mod derived_keys;
 mod document;
+pub mod editor;
 mod fields;
 mod load;
+pub mod schema;
 mod show;
 mod starter;
 #[cfg(test)]
 mod tests;
 
 pub use choice::*;
+pub use derived_keys::is_derived_key;
 pub use document::{API_VERSION, KIND, Located, Pairs};
 pub use fields::*;
 pub(crate) use load::SIZE_LIMIT;
@@ -20,13 +24,14 @@ pub use load::{Input, Loaded, load};
 pub use show::{secret_locations, show};
 pub use starter::{Starter, Storage, starter};
 
-use crate::settings::{Language, default, find_path};
+use crate::i18n::Language;
+use crate::values::schema::{default, find_path};
 use crate::yaml::Value;
 
 /// Returns the JSON schema of plain values, with descriptions in this language.
 pub fn schema(language: Language) -> String {
     let about = language.pick("A RocketMQ cluster on Kubernetes.", "Kubernetes 上的 RocketMQ 集群。");
-    crate::settings::schema(ROOT, "rmq values", about, language)
+    crate::values::schema::schema(ROOT, "rmq values", about, language)
 }
 
 /// Returns the mode for these texts of `mode` and `version`; either may be missing or half typed.

@@ -2,8 +2,8 @@
 
 use super::load::{Input, completed};
 use super::{Loaded, ROOT, document};
-use crate::settings::{secret, set, shown};
-use crate::source::{Location, Sources, Span};
+use crate::diagnostic::source::{Location, Sources, Span};
+use crate::values::schema::{secret, set, shown};
 use crate::yaml::{Mapping, Node, Value, write};
 
 /// Returns the values as YAML; behind each stands a comment with its source: a file with its line and column, the

@@ -3,8 +3,9 @@
 use std::fmt::Write;
 
 use super::{Exposure, Mode, ROOT, default_at};
-use crate::settings::shown::clip;
-use crate::settings::{Language, Said, find_path};
+use crate::i18n::{Language, Said};
+use crate::values::schema::find_path;
+use crate::values::schema::shown::clip;
 use crate::yaml::{Node, Value, write};
 
 /// What `rmq init` was told.
@@ -227,7 +228,7 @@ fn flow(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::source::Sources;
+    use crate::diagnostic::source::Sources;
     use crate::values::{Input, PersistenceType, load};
 
     fn sample(language: Language) -> Starter {

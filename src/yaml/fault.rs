@@ -5,8 +5,8 @@ use std::ops::Range;
 use granit_parser::{ErrorKind, ScanError};
 
 use super::slip;
+use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Sentence, code, say};
-use crate::source::{Location, SourceId, Span};
 
 /// One reason with its place, counted from the start of the whole text.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -24,7 +24,7 @@ pub struct Entry {
     /// The name.
     pub key: String,
     /// The bytes of the name; absent for one that `rmq` made itself.
-    pub key_location: Option<crate::source::Location>,
+    pub key_location: Option<crate::diagnostic::source::Location>,
     /// The value.
     pub value: Node,
 }

@@ -34,13 +34,9 @@ pub use scalar::{flag, whole};
 pub use split::{Chunk, SplitError, split};
 pub use tree::{list, mapping};
 
+#[cfg(not(test))]
 #[doc(hidden)]
-pub mod colon {
-    pub fn advice(text: &str) -> Option<&'static str> {
-        let wide = text.contains('：').then_some("type `: `, a colon and a space, instead of `：`");
-        wide.or(text.contains(':').then_some("put a space behind the colon: `key: value`"))
-    }
-}
+pub use crate::compat::yaml::*;
 
 const DEPTH_LIMIT: usize = 1000;
 const TOO_DEEP: &str = "the document is nested more than 1,000 levels deep";

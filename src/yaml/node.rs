@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::Mapping;
-use crate::source::Location;
+use crate::diagnostic::source::Location;
 
 /// A value with the place it came from.
 #[derive(Clone, Debug, PartialEq, Serialize)]

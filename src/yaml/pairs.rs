@@ -9,7 +9,7 @@ use std::ops::Range;
 use super::fault::Fault;
 use super::parse::Duplicates;
 use super::{Entry, Mapping, Node, Value, scalar};
-use crate::source::{Location, SourceId, Span};
+use crate::diagnostic::source::{Location, SourceId, Span};
 
 const NO_MAPPING: &str = "a merge key `<<` takes a mapping or a list of mappings";
 

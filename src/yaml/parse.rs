@@ -11,8 +11,8 @@ use super::fault::Fault;
 use super::limit::{Account, Cost};
 use super::pairs::{self, Pairs};
 use super::{DEPTH_LIMIT, Node, TOO_DEEP, Value, breaks, scalar, slip};
+use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
-use crate::source::{Location, SourceId, Span};
 
 const COPIES: &str = "write the values out instead of using aliases";
 

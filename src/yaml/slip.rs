@@ -4,8 +4,8 @@
 //! because any may stand in a text.
 
 use super::fault::{Fault, character_at};
+use crate::diagnostic::source::{Location, Span};
 use crate::diagnostic::{Diagnostic, say};
-use crate::source::{Location, Span};
 
 const COLON: &str = "put a space behind the colon: `key: value`";
 const DASH: &str = "begin each item with `- `, a dash and a space";

@@ -11,7 +11,7 @@ use std::ops::Range;
 use memchr::{memchr, memmem};
 use serde::de::IgnoredAny;
 
-use crate::source::Span;
+use crate::diagnostic::source::Span;
 
 const MARK: &str = "---";
 

@@ -1,11 +1,11 @@
-//! `rmq coredns custom`. What each distribution gets stands in `tests/coredns/custom.txt`; after a wanted change:
+//! `rmq coredns custom`. What each distribution gets stands in `tests/data/coredns/custom.txt`; after a wanted change:
 //! `RMQ_BLESS=1 cargo test --test cli`.
 
 use std::path::Path;
 
-use rmq::coredns::corefile::Corefile;
-use rmq::documents;
-use rmq::source::Sources;
+use rmq::clients::coredns::corefile::Corefile;
+use rmq::diagnostic::source::Sources;
+use rmq::k8s::documents;
 
 use crate::call::{Answer, Call, rmq};
 use crate::folder::Folder;
@@ -42,7 +42,7 @@ fn all(answer: &Answer) -> String {
 
 #[test]
 fn every_distribution_gets_what_it_supports() {
-    let path = Path::new("tests/coredns/custom.txt");
+    let path = Path::new("tests/data/coredns/custom.txt");
     let mut cases = casebook::read(path).expect("the cases");
     for case in &mut cases {
         let (distribution, words) = case.name.split_once(' ').unwrap_or((&case.name, ""));

@@ -3,7 +3,7 @@
 use crate::call::rmq;
 use crate::folder::Folder;
 
-const HEALTHY: &str = include_str!("../lint/healthy-outside.yaml");
+const HEALTHY: &str = include_str!("../data/lint/healthy-outside.yaml");
 
 /// As the content of a double-quoted YAML scalar.
 const HOSTILE: &str = r"x\e[31m\n::error::INJECTED $(touch a) <b> [c](d) @e {} \u202e";

@@ -157,7 +157,7 @@ fn a_document_with_values_is_checked_in_a_stream() {
 
 #[test]
 fn what_could_not_be_checked_is_told() {
-    let stream = std::fs::read_to_string("tests/streams/operator.yaml").unwrap();
+    let stream = std::fs::read_to_string("tests/data/streams/operator.yaml").unwrap();
     let told = rmq(["lint", "-"]).stdin(stream.as_str()).run().stderr;
     assert!(
         told.contains("not checked in StatefulSet default/broker-0-replica-1: the entrypoint of the image chooses it"),
@@ -195,7 +195,7 @@ fn findings_in_a_chart_lead_to_its_template_and_its_value() {
 
 #[test]
 fn the_examples_for_ci_pass_a_healthy_cluster_and_stop_a_broken_one() {
-    let healthy = include_str!("../lint/healthy.yaml");
+    let healthy = include_str!("../data/lint/healthy.yaml");
     let broken = healthy.replace("brokerId=0", "brokerIP1=127.0.0.1");
     let mut blocks = include_str!("../../docs/lint.md").split("```yaml\n").skip(1);
     for pointer in ["/jobs/rocketmq/steps/3/run", "/rocketmq/script/1", "/repos/0/hooks/0/entry"] {
@@ -217,8 +217,8 @@ fn the_examples_for_ci_pass_a_healthy_cluster_and_stop_a_broken_one() {
 
 #[test]
 fn manifests_tell_what_a_client_needs() {
-    let outside = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lint/healthy-outside.yaml");
-    let inside = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lint/healthy.yaml");
+    let outside = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lint/healthy-outside.yaml");
+    let inside = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lint/healthy.yaml");
     for (words, want) in [
         (&["addresses", "-f", outside][..], "192.0.2.11:30911"),
         (&["addresses", "-f", outside, "--from", "outside"], "Clients outside: works"),
@@ -243,7 +243,7 @@ fn manifests_tell_what_a_client_needs() {
 #[test]
 fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
     let from_outside = |text: &str| rmq(["addresses", "-f", "-", "--from", "outside"]).stdin(text).run().stdout;
-    let by_proxy = include_str!("../lint/healthy-outside.yaml");
+    let by_proxy = include_str!("../data/lint/healthy-outside.yaml");
     let shut = by_proxy.replace(", nodePort: 30080", "");
     let open = shut.replace(
         "  ports: [{name: clients, port: 9876}]",
@@ -284,7 +284,7 @@ fn a_client_outside_needs_a_name_server_or_a_proxy_that_is_open() {
 #[test]
 fn nothing_is_said_to_work_for_brokers_whose_addresses_are_not_known() {
     let ask = |text: &str| rmq(["addresses", "-f", "-", "--from", "outside"]).stdin(text).run();
-    let by_script = include_str!("../lint/healthy-outside.yaml")
+    let by_script = include_str!("../data/lint/healthy-outside.yaml")
         .replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", "[sh, /start.sh]");
     let without_proxy = by_script.replace(", nodePort: 30080", "").replace(
         "  ports: [{name: clients, port: 9876}]",
@@ -315,7 +315,7 @@ fn other_encodings_and_line_ends_hide_nothing() {
         let answer = rmq(["lint", "--message-format", "concise", place]).in_folder(folder.path()).run();
         assert!(answer.stdout.contains("broker.conf:3:1: error[RMQ510]"), "{}{}", answer.stdout, answer.stderr);
     }
-    let healthy = std::fs::read_to_string("tests/lint/healthy.yaml").unwrap();
+    let healthy = std::fs::read_to_string("tests/data/lint/healthy.yaml").unwrap();
     let folder = folder.with("mq.yaml", gbk(&healthy));
     let answer = rmq(["lint", "."]).in_folder(folder.path()).run();
     assert!(

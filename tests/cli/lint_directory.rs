@@ -3,7 +3,7 @@
 use crate::call::{Answer, rmq};
 use crate::folder::Folder;
 
-const HEALTHY: &str = include_str!("../lint/healthy.yaml");
+const HEALTHY: &str = include_str!("../data/lint/healthy.yaml");
 
 fn broken() -> String {
     HEALTHY.replace("brokerId=0", "brokerIP1=127.0.0.1")

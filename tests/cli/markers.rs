@@ -78,7 +78,7 @@ fn plan_shows_that_free_text_changed_but_not_the_text() {
 fn other_reports_print_no_marker() {
     // Hardening rewrites this command, so the report shows it.
     let command = r#"[sh, -c, "login -p MARKshell; sh mqnamesrv"]"#;
-    let hardened = include_str!("../lint/healthy.yaml").replace("[sh, mqnamesrv]", command);
+    let hardened = include_str!("../data/lint/healthy.yaml").replace("[sh, mqnamesrv]", command);
     for form in ["text", "json"] {
         let harden = ["post-render", "old", "--harden", "--report", "-", "--report-format", form];
         assert!(output(&hardened, &harden).contains("exec java"));

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::call::rmq;
 use crate::folder::Folder;
 
-const HEALTHY: &str = include_str!("../lint/healthy.yaml");
+const HEALTHY: &str = include_str!("../data/lint/healthy.yaml");
 const PROMPT: &str = "[root@master ~]# kubectl get all -o yaml\n";
 const HELM: &str = "NAME: mq\nLAST DEPLOYED: Mon Oct 23 10:00:00 2023\nSTATUS: deployed\nUSER-SUPPLIED VALUES:\nnull\n\n\
                     COMPUTED VALUES:\nkind: a\n\nHOOKS:\nMANIFEST:\n---\n";

@@ -129,7 +129,7 @@ fn objects(text: &str) -> Vec<String> {
 
 #[test]
 fn hardening_does_with_items_what_it_does_with_documents() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/streams");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams");
     for name in ["raft-chart.yaml", "controller-5.yaml", "operator.yaml"] {
         let stream = std::fs::read_to_string(folder.join(name)).unwrap();
         let items: Vec<String> = objects(&stream).iter().map(|object| format!("- {object}\n")).collect();

@@ -1,7 +1,7 @@
 //! One secret goes through every command, every format and every way to fail: it stands in manifests and nowhere else.
 
+use rmq::diagnostic::redact::is_name;
 use rmq::rocketmq::keys::{ConfigFile, Table};
-use rmq::secret::is_name;
 
 use crate::call::{Answer, rmq};
 use crate::folder::Folder;

@@ -11,7 +11,7 @@ fn manifests_fare_as_the_values_that_they_came_from() {
     let examples = std::fs::read_dir("examples").unwrap().map(|entry| entry.unwrap().path());
     let mut count = 0;
     for values in examples.filter(|path| path.extension().is_some_and(|ending| ending == "yaml")) {
-        let manifests = format!("tests/golden/{}", values.file_name().unwrap().to_string_lossy());
+        let manifests = format!("tests/data/golden/{}", values.file_name().unwrap().to_string_lossy());
         assert_eq!(answer(&manifests), answer(&values.to_string_lossy()), "{manifests}");
         count += 1;
     }
@@ -20,7 +20,7 @@ fn manifests_fare_as_the_values_that_they_came_from() {
 
 #[test]
 fn a_warning_is_said_once_for_both_answers() {
-    let said = rmq(["survives", "-f", "src/cluster/checks/page_cache_starved/bad.yaml"]).run();
+    let said = rmq(["survives", "-f", "src/analysis/lint/checks/page_cache_starved/bad.yaml"]).run();
     assert_eq!(said.stdout.matches("If any ").count(), 2, "{}", said.stdout);
     assert_eq!(said.stderr.matches("warning[RMQ307]").count(), 1, "{}", said.stderr);
 }
@@ -123,7 +123,7 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
     let accepted = "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}";
     assert_eq!(verdict(accepted, "rocketmq-namesrv-0"), (0, "producers continue, and no broker fails.".to_owned()));
 
-    let edited = |from, to| include_str!("../golden/minimal.yaml").replace(from, to);
+    let edited = |from, to| include_str!("../data/golden/minimal.yaml").replace(from, to);
     let unclean =
         edited("    scanInactiveMasterInterval=", "    enableElectUncleanMaster=true\n    scanInactiveMasterInterval=");
     assert!(verdict(&unclean, "").1.contains("message loss cannot be ruled out (RMQ413)"));

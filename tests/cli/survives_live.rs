@@ -2,7 +2,7 @@
 
 use crate::survives::{RESUME, STOP, report};
 
-const MINIMAL: &str = include_str!("../golden/minimal.yaml");
+const MINIMAL: &str = include_str!("../data/golden/minimal.yaml");
 
 /// A Pod whose owner is `Kind/name`.
 fn pod(name: &str, owner: &str, node: &str, ready: &str) -> String {

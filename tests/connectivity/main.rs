@@ -11,8 +11,8 @@ use rmq::clients::connectivity::Connectivity;
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Verdict};
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 const CLUSTER: &str = include_str!("cluster.yaml");

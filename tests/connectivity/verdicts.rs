@@ -1,8 +1,8 @@
 //! Verdicts for manifests, each as `SAME-NAMESPACE OTHER-NAMESPACE OUTSIDE`.
 
 use rmq::cluster::reach::Position;
+use rmq::i18n::Language;
 use rmq::output::reach::{answer_json, answer_text};
-use rmq::settings::Language;
 
 use crate::{CLUSTER, connectivity, edited, summary};
 

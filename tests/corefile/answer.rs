@@ -1,6 +1,6 @@
 //! What `rmq` reads in a Corefile, in the form in which CoreDNS' parser answers.
 
-use rmq::coredns::corefile::{Corefile, ServerBlock, Zone};
+use rmq::clients::coredns::corefile::{Corefile, ServerBlock, Zone};
 use serde_json::{Map, Value, json};
 
 /// The answer of a parser that takes a text for no Corefile.

@@ -1,13 +1,13 @@
 //! What `coredns merge` promises of any Corefile.
 
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::corefile::{Corefile, ServerBlock};
+use rmq::clients::coredns::merge::{self, Job, Places};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::Access;
-use rmq::coredns::Strategy;
-use rmq::coredns::corefile::{Corefile, ServerBlock};
-use rmq::coredns::merge::{self, Job, Places};
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 pub(crate) const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy::Rewrite];

@@ -1,8 +1,8 @@
 //! A Corefile in the manifests that kubectl prints.
 
-use rmq::coredns::merge::{self, Live};
+use rmq::clients::coredns::merge::{self, Live};
 use rmq::diagnostic::Diagnostics;
-use rmq::source::{SourceId, Sources};
+use rmq::diagnostic::source::{SourceId, Sources};
 
 fn source() -> SourceId {
     Sources::new().add("stream", "")

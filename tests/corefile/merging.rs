@@ -1,11 +1,11 @@
 //! What `coredns merge` promises of any Corefile, and what it refuses.
 
 use proptest::prelude::*;
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::merge::{self, Job, Places};
 use rmq::cluster::reach::Access;
-use rmq::coredns::Strategy;
-use rmq::coredns::merge::{self, Job, Places};
+use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Diagnostic, Report};
-use rmq::source::Sources;
 
 use crate::cases;
 use crate::laws::{STRATEGIES, cluster, done, laws, put, removed};

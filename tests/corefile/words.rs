@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use rmq::coredns::Strategy;
-use rmq::coredns::merge::Job;
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::merge::Job;
 use rmq::diagnostic::{Diagnostic, Severity, code};
 
 use crate::laws::{cluster, done};

@@ -1,6 +1,6 @@
 //! What is offered and explained at a place; `▮` marks the cursor.
 
-use rmq::editor;
+use rmq::values::editor;
 
 /// Returns the labels offered at the mark, and the text after the first one is taken.
 fn completed(marked: &str) -> (Vec<String>, String) {

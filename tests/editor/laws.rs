@@ -2,7 +2,7 @@
 
 use super::path;
 use proptest::prelude::*;
-use rmq::editor;
+use rmq::values::editor;
 use rmq::yaml::{Node, Value, flag, whole};
 
 fn examples() -> Vec<String> {

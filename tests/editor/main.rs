@@ -5,7 +5,7 @@
 mod completions;
 mod laws;
 
-use rmq::editor;
+use rmq::values::editor;
 use rmq::yaml::{FieldPath, Node, Value};
 
 /// Returns the path of names and numbers between dots.
@@ -128,7 +128,7 @@ fn a_value_is_found_or_what_is_around_it() {
 #[test]
 fn the_table_of_fields_is_that_of_the_schema() {
     let schema: serde_json::Value =
-        serde_json::from_str(&rmq::values::schema(rmq::settings::Language::English)).expect("JSON");
+        serde_json::from_str(&rmq::values::schema(rmq::i18n::Language::English)).expect("JSON");
     let properties = schema["properties"].as_object().expect("an object");
     let mut names: Vec<&str> = editor::fields().iter().map(|field| field.name).collect();
     names.sort_unstable();

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
-use rmq::diagnostic::chinese::{self, sentence};
 use rmq::diagnostic::{Diagnostic, Diagnostics};
+use rmq::i18n::chinese::{self, sentence};
 
 /// Words that stay in a sentence when a part of it is not known.
 const ENGLISH: [&str; 20] = [

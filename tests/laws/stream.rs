@@ -2,9 +2,9 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
-use rmq::passes::{Config, config::Images};
+use rmq::diagnostic::source::{SourceId, Sources};
 use rmq::pipeline::{self, PostRendered};
-use rmq::source::{SourceId, Sources};
+use rmq::post_render::{Config, config::Images};
 use rmq::yaml::edit;
 
 pub(crate) type Way = fn(&Sources, SourceId, &Config, &RequestedRelease) -> Report<PostRendered>;

@@ -76,7 +76,7 @@ export const tests = {
 
   "errors of manifests are counted, marked, and stand on the map": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "tests/lint/addresses-inside.yaml"));
+    await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "tests/data/lint/addresses-inside.yaml"));
     await page.locator("#panel .note.error").first().waitFor();
     const errors = await page.locator("#panel .note.error").count();
     assert.ok(errors >= 3, `${errors} errors`);
@@ -86,10 +86,10 @@ export const tests = {
     await shot(page, "faults");
     await page.locator('.map [data-finding="RMQ510"]').first().click();
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the line of the finding");
-    await paste(page, STREAM, read("tests/lint/grown.yaml"));
+    await paste(page, STREAM, read("tests/data/lint/grown.yaml"));
     await tab(page, "Connect");
     await page.locator(".verdict").getByText("may work").waitFor();
-    await paste(page, STREAM, read("tests/lint/grown.yaml") + NAME_SERVER);
+    await paste(page, STREAM, read("tests/data/lint/grown.yaml") + NAME_SERVER);
     await page.locator(".verdict").getByText("errors remain").waitFor();
     await tab(page, "Map");
     await paste(page, STREAM, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
@@ -101,7 +101,7 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await page.getByRole("button", { name: "Your manifests" }).click();
     const compose = "services:\n  broker: {image: apache/rocketmq}\n";
-    for (const text of [read("tests/lint/grown.yaml"), read("tests/lint/quickstart.yaml"), compose, SIDECAR]) {
+    for (const text of [read("tests/data/lint/grown.yaml"), read("tests/data/lint/quickstart.yaml"), compose, SIDECAR]) {
       await paste(page, STREAM, text);
       await fresh(page);
       const { stdout } = spawnSync(rmq, ["lint", "--message-format", "json", "-"], { input: text, encoding: "utf8" });
@@ -150,8 +150,8 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await fresh(page);
     const before = await values(page);
-    await paste(page, "Values as YAML", read("tests/lint/one-pod.yaml"));
-    assert.equal(await textOf(page, STREAM), read("tests/lint/one-pod.yaml"));
+    await paste(page, "Values as YAML", read("tests/data/lint/one-pod.yaml"));
+    assert.equal(await textOf(page, STREAM), read("tests/data/lint/one-pod.yaml"));
     await page.getByRole("button", { name: "Cluster", exact: true }).click();
     assert.equal(await values(page), before);
   },
@@ -165,7 +165,7 @@ export const tests = {
     await hint.getByText("Paste manifests to see").waitFor();
     assert.equal(await hint.locator(".icon").count(), 0);
     await tab(page, "Manifests");
-    await paste(page, STREAM, read("tests/lint/addresses-inside.yaml"));
+    await paste(page, STREAM, read("tests/data/lint/addresses-inside.yaml"));
     await page.locator(".strip").getByRole("button", { name: /errors/ }).click();
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the first finding");
     assert.equal(await page.getByText("F8").isVisible(), false);
@@ -184,7 +184,7 @@ export const tests = {
     gate.resolve();
     await fresh(page);
     gate = closed();
-    await bring(page, read("tests/lint/one-pod.yaml"));
+    await bring(page, read("tests/data/lint/one-pod.yaml"));
     await page.getByRole("status").getByText("Loading rmq").waitFor();
     gate.resolve();
     await page.locator(".map [data-pod]").first().waitFor();

@@ -46,7 +46,7 @@ export const tests = {
 
   "the test of the card runs, and an address in it stays text": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    const manifests = readFileSync(join(ROOT, "tests/lint/healthy-outside.yaml"), "utf8");
+    const manifests = readFileSync(join(ROOT, "tests/data/lint/healthy-outside.yaml"), "utf8");
     await bring(page, manifests.replaceAll("mq-namesrv", () => "a'$(echo)b"));
     await page.getByRole("tab", { name: "Report" }).waitFor();
     await tab(page, "Connect");

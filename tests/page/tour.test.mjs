@@ -214,7 +214,7 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await page.getByRole("button", { name: "Your manifests" }).click();
     await page.getByText("Paste manifests to see").first().waitFor();
-    await paste(page, "The stream of manifests", readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8"));
+    await paste(page, "The stream of manifests", readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
     await fresh(page);
     await tab(page, "Report");
     await fresh(page);

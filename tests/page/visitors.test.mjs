@@ -54,7 +54,7 @@ export const tests = {
 
   "an owner of another chart sees a fault at its line, and gets mended manifests": async (tools) => {
     const { page, press, clicks } = await visit(tools);
-    const manifests = readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8");
+    const manifests = readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8");
     await press(/^Have a cluster/, "textbox");
     await bring(page, manifests);
     await page.locator('.map [data-finding="RMQ601"]').click();
@@ -76,7 +76,7 @@ export const tests = {
     assert.equal((await downloaded(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");
     assert.equal(await clicks(), 4);
     await press("Values", "tab");
-    await bring(page, readFileSync(join(ROOT, "tests/lint/quickstart.yaml"), "utf8"));
+    await bring(page, readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
     await page.locator('.map [data-finding="RMQ601"] title', { hasText: /[\u4e00-\u9fff]/ }).first().waitFor({ state: "attached" });
     await press("报告", "tab");
     await fresh(page);

@@ -1,6 +1,6 @@
 //! `checksum`.
 
-use rmq::passes::Config;
+use rmq::post_render::Config;
 
 use crate::run::{Case, Want, check, pass, run};
 

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use rmq::passes;
+use rmq::post_render;
 
 use crate::run::{assert_typed, pass};
 
@@ -33,7 +33,7 @@ fn lines_with<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a str> {
 fn every_hardening_pass_has_a_section_with_an_example_that_is_true() {
     for path in ["docs/harden.md", "docs/zh/harden.md"] {
         let page = read(path);
-        for name in passes::ALL.iter().filter(|found| found.extent.is_hardening()).map(|found| found.name) {
+        for name in post_render::ALL.iter().filter(|found| found.extent.is_hardening()).map(|found| found.name) {
             let (above, below) =
                 page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));
             let section = below.split("\n##").next().unwrap();

@@ -1,6 +1,6 @@
 //! What hardening restarts: never a broker that loses messages by it, and what its user is told of the others.
 
-use rmq::passes;
+use rmq::post_render;
 
 use crate::run::{harden, indented, pass};
 
@@ -126,7 +126,7 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
             done.report
         );
         assert!(done.text.contains("kind: PodDisruptionBudget"), "a budget restarts nothing: {}", done.text);
-        for one in passes::ALL.iter().filter(|one| one.extent.is_hardening()) {
+        for one in post_render::ALL.iter().filter(|one| one.extent.is_hardening()) {
             let alone = pass(one.name, &stream).text;
             assert_eq!(document(&alone, "StatefulSet"), document(&stream, "StatefulSet"), "{}", one.name);
         }

@@ -1,13 +1,13 @@
 //! Runs passes over a stream as every edge does.
 
 use rmq::cluster::RequestedRelease;
-use rmq::diagnostic::chinese::said_in_chinese;
+use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Report, Sentence};
+use rmq::i18n::chinese::said_in_chinese;
+use rmq::k8s::schema;
 use rmq::output::report::{self, Tongue};
-use rmq::passes::Config;
 use rmq::pipeline;
-use rmq::source::Sources;
-use rmq::typed;
+use rmq::post_render::Config;
 use rmq::yaml::{self, Duplicates, edit};
 
 use crate::known::{is_chinese, is_known};
@@ -59,7 +59,7 @@ pub(crate) fn assert_typed(name: &str, stream: &str) {
     let source = Sources::new().add("out.yaml", stream);
     for chunk in yaml::split(stream).unwrap() {
         let node = yaml::parse(source, stream, chunk.content, Duplicates::LastWins).unwrap();
-        let found = typed::check(&node);
+        let found = schema::check(&node);
         assert!(found.is_empty(), "{name}: {found:#?}\n{}", stream.get(chunk.content.range()).unwrap());
     }
 }

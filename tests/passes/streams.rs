@@ -4,13 +4,13 @@
 
 use std::path::{Path, PathBuf};
 
-use rmq::passes::Config;
-use rmq::{passes, yaml};
+use rmq::post_render::Config;
+use rmq::{post_render, yaml};
 
 use crate::run::{assert_typed, harden, indented, pass, run};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/streams")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams")
 }
 
 /// Returns the streams by name.
@@ -55,7 +55,7 @@ fn hardening_twice_is_hardening_once_and_what_comes_out_is_valid() {
 #[test]
 fn each_pass_alone_is_the_same_twice() {
     for (name, stream) in streams() {
-        for one in passes::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
+        for one in post_render::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
             let once = pass(one.name, &stream).text;
             assert_eq!(pass(one.name, &once).text, once, "{name}: {}", one.name);
         }

@@ -1,6 +1,6 @@
 //! Plans from the scripts of released versions to the agent, and from one build of the agent to the next.
 
-use rmq::plan::{Assessment, Severity};
+use rmq::analysis::plan::{Assessment, Severity};
 
 use super::{assess, edited, read, render, text, worst};
 
@@ -77,7 +77,7 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
         let assessment = assess(&edited(&without_jar(&new), &edits), &new);
         assessment.not_assessed.iter().any(|remark| format!("{remark:?}").contains("initContainers[join].args[0]"))
     };
-    assert!(!lists_the_script(&read("tests/plan/released-join.txt")));
+    assert!(!lists_the_script(&read("tests/data/plan/released-join.txt")));
     assert!(lists_the_script("check-something-else"));
 }
 

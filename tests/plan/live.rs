@@ -1,6 +1,6 @@
 //! Live objects on the old side. The scenario `planned` does the same with a real API server.
 
-use rmq::plan::Severity;
+use rmq::analysis::plan::Severity;
 
 use crate::{assess, edited, read, render, text, worst};
 
@@ -21,7 +21,7 @@ fn object(kind: &str, name: &str, rest: &str) -> String {
 
 #[test]
 fn objects_from_a_real_api_server_equal_their_manifests() {
-    let result = assess(&read("tests/plan/healthy.live.yaml"), &read("tests/lint/healthy.yaml"));
+    let result = assess(&read("tests/data/plan/healthy.live.yaml"), &read("tests/data/lint/healthy.yaml"));
     assert_eq!(text(&result), "Nothing changes.\n");
 }
 

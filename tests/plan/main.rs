@@ -12,11 +12,11 @@ mod output;
 mod sweep;
 mod values;
 
+use rmq::analysis::plan::{Assessment, Severity};
 use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
 use rmq::pipeline;
-use rmq::plan::{Assessment, Severity};
-use rmq::settings::Language;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 fn try_assess(old: &str, new: &str) -> Result<Assessment, String> {

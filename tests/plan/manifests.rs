@@ -1,14 +1,14 @@
 //! Changes of third-party manifests.
 
-use rmq::plan::{Assessment, Severity};
+use rmq::analysis::plan::{Assessment, Severity};
 
 use crate::{assess, edited, text, worst};
 
 /// A hand-written broker.
-const BY_HAND: &str = include_str!("by-hand.yaml");
+const BY_HAND: &str = include_str!("../data/plan/by-hand.yaml");
 
 /// Name servers, and a master with a slave, as a third-party chart renders them.
-const CHART: &str = include_str!("chart.yaml");
+const CHART: &str = include_str!("../data/plan/chart.yaml");
 
 /// Returns the result of these replacements; the checksum makes the Pod restart.
 fn after(before: &str, edits: &[(&str, &str)]) -> Assessment {

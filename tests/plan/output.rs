@@ -1,8 +1,8 @@
 //! The formats of a plan, and the command's exit codes.
 
+use rmq::analysis::plan::Plan;
+use rmq::i18n::Language;
 use rmq::output;
-use rmq::plan::Plan;
-use rmq::settings::Language;
 
 use crate::{assess, text};
 

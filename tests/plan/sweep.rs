@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use rmq::plan::{self, Assessment, Side};
-use rmq::source::Sources;
+use rmq::analysis::plan::{self, Assessment, Side};
+use rmq::diagnostic::source::Sources;
 use serde_json::Value;
 
 use crate::{assert_golden, read, render, try_render};
@@ -100,7 +100,7 @@ fn every_field_of_the_values_gets_a_verdict() {
         };
         cases.chunk_by(|one, other| one.0 == other.0).flat_map(of_base).collect()
     });
-    assert_golden("tests/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
+    assert_golden("tests/data/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
 }
 
 /// Collects a mutated copy of `root` for each scalar below `pointer`, and for each line of a config file.
@@ -156,5 +156,5 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
         };
         lines.extend(claims(&cases, |cases| compare(&old, cases.iter().map(mutant))));
     }
-    assert_golden("tests/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
+    assert_golden("tests/data/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
 }

@@ -2,13 +2,13 @@
 
 use std::fmt::Write as _;
 
+use rmq::analysis::plan::Severity;
+use rmq::i18n::Language;
 use rmq::output;
-use rmq::plan::Severity;
-use rmq::settings::Language;
 
 use crate::{assert_golden, assess, edited, read, render, text, try_assess, worst};
 
-const CHANGES: &str = "tests/plan/changes.txt";
+const CHANGES: &str = "tests/data/plan/changes.txt";
 
 #[test]
 fn changes_do_what_the_file_says() {

@@ -1,9 +1,9 @@
 //! Renders values through the library, as every edge does.
 
 use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::diagnostic::{Diagnostics, Report};
 use rmq::pipeline::{self, Manifests};
-use rmq::source::{Sources, Span};
 use rmq::values::Input;
 use rmq::yaml::{self, Duplicates, Node};
 

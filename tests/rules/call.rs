@@ -4,9 +4,9 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
 use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::{Location, Sources};
 use rmq::diagnostic::{Diagnostic, Diagnostics};
 use rmq::pipeline::{self, Manifests};
-use rmq::source::{Location, Sources};
 use rmq::values::Input;
 
 /// What came of one call.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use rmq::cluster::checks::ALL;
+use rmq::analysis::lint::checks::ALL;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::diagnostic::{Code, Diagnostic};
 

@@ -1,11 +1,11 @@
-//! The examples render, and `tests/examples.findings` holds everything that is found in them. `RMQ_BLESS=1` rewrites it.
+//! The examples render, and `tests/data/findings/examples.findings` holds everything that is found in them. `RMQ_BLESS=1` rewrites it.
 
 use std::fmt::Write;
 
 use crate::call::{path, read, render, values_files};
 use crate::contract::assert_form;
 
-const FINDINGS: &str = "tests/examples.findings";
+const FINDINGS: &str = "tests/data/findings/examples.findings";
 
 #[test]
 fn examples_render_with_the_findings_that_are_listed() {

@@ -5,12 +5,12 @@
 
 use std::collections::BTreeSet;
 
-use rmq::cluster::checks::{ALL, Check};
+use rmq::analysis::lint::checks::{ALL, Check};
 use rmq::diagnostic::Severity;
 
 use crate::call::{Outcome, path, read, render, values_files};
 
-pub(crate) const FOLDER: &str = "src/cluster/checks";
+pub(crate) const FOLDER: &str = "src/analysis/lint/checks";
 
 /// Returns the folder of a rule.
 pub(crate) fn folder(check: &Check) -> String {

@@ -7,10 +7,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rmq::diagnostic::{Diagnostic, code};
-use rmq::install::Typed;
-use rmq::settings::Language;
-use rmq::settings::{Field, Kind};
+use rmq::i18n::Language;
+use rmq::render::install_notes::Typed;
 use rmq::values::ROOT;
+use rmq::values::schema::{Field, Kind};
 
 use crate::call::{Outcome, path, read, render};
 use crate::contract::assert_form;

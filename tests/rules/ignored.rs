@@ -1,8 +1,8 @@
 //! Keys that the rest of the values makes ineffective, and steps that follow the values.
 
 use rmq::diagnostic::code;
-use rmq::install::Typed;
-use rmq::settings::Language;
+use rmq::i18n::Language;
+use rmq::render::install_notes::Typed;
 
 use crate::call::render;
 

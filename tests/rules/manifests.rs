@@ -1,22 +1,22 @@
 //! The law of the one model: what is said of values is said of their manifests too, at the line that says it.
 //!
-//! `tests/manifests.findings` holds it all; `RMQ_BLESS=1` rewrites it.
+//! `tests/data/findings/manifests.findings` holds it all; `RMQ_BLESS=1` rewrites it.
 
 use std::fmt::Write;
 
-use rmq::cluster::checks::{ALL, Check, Rule};
+use rmq::analysis::lint::checks::{ALL, Check, Rule};
 use rmq::cluster::{self, RequestedRelease};
 use rmq::diagnostic::Diagnostic;
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline::{self, Linted};
 use rmq::render;
-use rmq::source::Sources;
 use rmq::values::{self, Input};
 
 use crate::call::{path, read, values_files};
 use crate::contract::assert_form;
 use crate::fixtures::folder;
 
-const FINDINGS: &str = "tests/manifests.findings";
+const FINDINGS: &str = "tests/data/findings/manifests.findings";
 
 /// Values whose fault their manifests do not show, with the reason.
 const UNSEEN: [(&str, &str); 10] = [

@@ -2,8 +2,8 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Verdict};
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 use crate::call::read;
@@ -25,7 +25,7 @@ pub(crate) fn findings(files: &[(&str, &str)]) -> Vec<String> {
 }
 
 fn edited(name: &str, edits: &[(&str, &str)]) -> String {
-    edits.iter().fold(read(&format!("tests/lint/{name}.yaml")), |text, (old, new)| {
+    edits.iter().fold(read(&format!("tests/data/lint/{name}.yaml")), |text, (old, new)| {
         assert!(text.contains(old), "{old}");
         text.replace(old, new)
     })

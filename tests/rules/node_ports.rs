@@ -50,7 +50,7 @@ fn a_service_of_another_application_can_take_the_port() {
             "---\napiVersion: v1\nkind: Service\nmetadata: {{name: {name}}}\nspec: {{type: NodePort, ports: [{{port: 80, nodePort: {port}}}]}}\n"
         )
     };
-    let cluster = read("tests/lint/healthy-outside.yaml");
+    let cluster = read("tests/data/lint/healthy-outside.yaml");
     assert_eq!(clashes(&[&(cluster.clone() + &service("web", 30911))]), ["error[RMQ504]"]);
     assert_eq!(clashes(&[&(service("web", 30911) + "---\n" + &cluster)]), ["error[RMQ504]"]);
     assert_eq!(clashes(&[&(cluster + &service("web", 30500) + &service("shop", 30500))]), [""; 0]);
@@ -68,7 +68,7 @@ fn the_host_network_clashes_only_on_shared_nodes() {
 
 #[test]
 fn host_ports_clash_between_clusters_and_on_one_node() {
-    let pair = read("tests/lint/healthy-pair.yaml")
+    let pair = read("tests/data/lint/healthy-pair.yaml")
         .replace("        command:", "        ports: [{containerPort: 10911, hostPort: 10911}]\n        command:");
     assert_eq!(clashes(&[&pair]), [""; 0]);
     assert_eq!(clashes(&[&pair.replace("node-2", "node-1")]), ["warning[RMQ521]"]);

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use rmq::analysis::lint::checks::{self, Rule};
+use rmq::analysis::survival::{Assessment, Loss, Setup};
 use rmq::cluster::RequestedRelease;
-use rmq::cluster::checks::{self, Rule};
-use rmq::cluster::survival::{Assessment, Loss, Setup};
 use rmq::diagnostic::Severity;
+use rmq::diagnostic::source::Sources;
 use rmq::output::manifest;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::Input;
 use rmq::yaml::write;
 

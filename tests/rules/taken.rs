@@ -2,7 +2,7 @@
 
 use rmq::cluster::Role;
 use rmq::diagnostic::code;
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{self, Duplicates, Node};
 
 use crate::call::{read, render};

@@ -1,6 +1,6 @@
 //! What a reader makes of a stream: ours, or Kubernetes' own as `go-oracle` tells it.
 
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use rmq::yaml::{self, Duplicates, Value};
 use serde_json::{Number, Value as Json};
 

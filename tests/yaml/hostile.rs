@@ -2,7 +2,7 @@
 
 #![expect(clippy::format_collect, reason = "tests need not be fast")]
 
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{self, Duplicates, Node};
 
 fn parse(text: &str) -> Result<Node, String> {

@@ -1,7 +1,7 @@
 //! What is written is read back: by ourselves here, by Kubernetes in the answers that `cargo xtask go-oracle` keeps.
 
 use proptest::prelude::*;
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::edit::Change;
 use rmq::yaml::{self, Duplicates, Entry, FieldPath, Mapping, Node, Value};
 use serde_json::Value as Json;

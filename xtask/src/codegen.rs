@@ -13,13 +13,15 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use rmq::cluster::{RequestedRelease, checks};
-use rmq::diagnostic::{Code, Diagnostics, chinese};
-use rmq::map::{self, Look, Picture, Width};
+use rmq::analysis::lint::checks;
+use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::Sources;
+use rmq::diagnostic::{Code, Diagnostics};
+use rmq::i18n::Language;
+use rmq::i18n::chinese;
 use rmq::output::concise;
+use rmq::output::diagram::{self, Look, Picture, Width};
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use rmq::values::Input;
 
 use crate::process::project_root;
@@ -106,7 +108,7 @@ fn map(root: &Path, language: Language) -> Result<String> {
     let report = pipeline::cluster(&sources, &[Input::File(values)], &RequestedRelease::default());
     let cluster = report.value.context("examples/by-address.yaml does not render")?;
     let look = Look { width: Width::Wide, language, is_alone: true };
-    Ok(map::svg(&Picture::of(&cluster, &report.diagnostics), look))
+    Ok(diagram::svg(&Picture::of(&cluster, &report.diagnostics), look))
 }
 
 /// Returns the metadata with our version: a checkout is a plugin as it stands, so the number stands in it.
@@ -133,7 +135,7 @@ struct Rule {
 
 impl Rule {
     fn read(root: &Path, code: Code) -> Result<Self> {
-        let folder = root.join("src/cluster/checks").join(code.name.replace('-', "_"));
+        let folder = root.join("src/analysis/lint/checks").join(code.name.replace('-', "_"));
         let read = |name: &str| {
             let path = folder.join(name);
             fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))

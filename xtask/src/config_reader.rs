@@ -1,6 +1,6 @@
 //! Every config file that `rmq` renders, read by RocketMQ's own config classes.
 //!
-//! The examples and tests/judges/rocketmq/stress.yaml are rendered by the native program, for every version in
+//! The examples and tests/tools/rocketmq/stress.yaml are rendered by the native program, for every version in
 //! [`VERSIONS`]. The files stay in target/config-reader, so that a finding can be looked at.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::rocketmq::{Version, keys};
-use rmq::source::{Sources, Span};
 use rmq::yaml::edit::{self, Change};
 use rmq::yaml::{Duplicates, FieldPath, Mapping, Value, parse};
 
@@ -126,7 +126,7 @@ impl Case {
 }
 
 fn stress() -> Result<Case> {
-    Case::read(&process::project_root().join(format!("tests/judges/rocketmq/{STRESS}.yaml")))
+    Case::read(&process::project_root().join(format!("tests/tools/rocketmq/{STRESS}.yaml")))
 }
 
 fn examples() -> Result<Vec<Case>> {

@@ -83,7 +83,7 @@ pub fn run() -> Result<()> {
 
 /// Returns the special cases, followed by every combination of a default permission, a named rule and `admin`.
 fn accounts() -> Result<String> {
-    let mut text = fs::read_to_string(process::project_root().join("tests/judges/acl/plain_acl.yml"))?;
+    let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
     let kinds = [
         ("defaultGroupPerm: SUB, defaultTopicPerm", "topicPerms", "orders"),
         ("defaultTopicPerm: SUB, defaultGroupPerm", "groupPerms", "billing"),
@@ -155,9 +155,9 @@ fn configure_broker(rmq: &Path, home: &Path, version: &str) -> Result<()> {
 
 fn mount_secrets(pod: &Value, home: &Path) -> Result<()> {
     let text = fs::read_to_string(home.join("secrets.yaml"))?;
-    let source = rmq::source::Sources::new().add("secrets.yaml", "");
+    let source = rmq::diagnostic::source::Sources::new().add("secrets.yaml", "");
     let mut secrets = Vec::new();
-    for document in rmq::documents::split(source, &text).ok().context("secrets.yaml is invalid")? {
+    for document in rmq::k8s::documents::split(source, &text).ok().context("secrets.yaml is invalid")? {
         secrets.push(serde_json::to_value(document.read().ok().context("a Secret is invalid")?)?);
     }
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();

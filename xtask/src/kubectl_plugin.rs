@@ -133,7 +133,7 @@ impl Place {
 
     /// Returns what the Tab key offers in bash behind `kubectl` and these words.
     fn offered(&self, words: &[&str]) -> Result<Vec<String>> {
-        let script = process::project_root().join("tests/judges/kubectl/tab.sh");
+        let script = process::project_root().join("tests/tools/kubectl/tab.sh");
         let mut bash = Command::new("bash");
         bash.args(["--norc", "--noprofile"]).arg(script).arg("kubectl").args(words);
         bash.env_clear().env("PATH", self.path()?).env("HOME", &self.folder);

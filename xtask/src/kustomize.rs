@@ -196,7 +196,7 @@ fn changed(files: &BTreeMap<PathBuf, String>) -> Result<String> {
 
 /// With `harden: true` the function does to a chart of others what `--harden` does to its stream.
 fn hardened(place: &Place) -> Result<()> {
-    let chart = std::fs::read_to_string(process::project_root().join("tests/streams/raft-chart.yaml"))?;
+    let chart = std::fs::read_to_string(process::project_root().join("tests/data/streams/raft-chart.yaml"))?;
     let config = place.read("transformer/post-render.yaml")?;
     let (head, _) = config.split_once("spec:").context("no spec in post-render.yaml")?;
     let config = format!("{head}spec: {{harden: true}}\n");

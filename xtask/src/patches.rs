@@ -1,13 +1,13 @@
 //! `patches:` of the values, beside the real `kubectl patch`: both make the same of the same object.
 //!
-//! tests/judges/kubectl/patches.yaml is the table. kubectl needs no cluster for it, and gets none. Each case leaves its
+//! tests/tools/kubectl/patches.yaml is the table. kubectl needs no cluster for it, and gets none. Each case leaves its
 //! folder in target/patches, so that a call can be repeated.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{Duplicates, parse};
 use serde::Deserialize;
 use serde_json::Value;
@@ -16,7 +16,7 @@ use crate::build::{self, Profile};
 use crate::judges::kubernetes;
 use crate::process;
 
-const TABLE: &str = "tests/judges/kubectl/patches.yaml";
+const TABLE: &str = "tests/tools/kubectl/patches.yaml";
 
 /// One patch of one object.
 #[derive(Deserialize)]

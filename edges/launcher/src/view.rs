@@ -15,7 +15,7 @@ use wasi::Errno;
 use crate::host::errno;
 use crate::refusal::Refusal;
 use crate::words::{Named, Use};
-use rmq::machine::place::{folder_of, is_part};
+use rmq::sys::place::{folder_of, is_part};
 
 /// Everything that is opened to the guest.
 #[derive(Debug, Default)]

@@ -1,8 +1,8 @@
 //! From the text of a request to the text of its response.
 
+use rmq::diagnostic::source::{Location, Sources};
 use rmq::diagnostic::{Diagnostics, Report};
 use rmq::output::json;
-use rmq::source::{Location, Sources};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! What several requests hold.
 
 use rmq::cluster::RequestedRelease;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use rmq::values::Input;
 use serde::Deserialize;
 
@@ -34,7 +34,7 @@ pub(crate) struct Cluster {
 }
 
 /// A flag with its texts and what they are to the library.
-type Flag = (&'static str, Vec<String>, fn(rmq::source::SourceId) -> Input);
+type Flag = (&'static str, Vec<String>, fn(rmq::diagnostic::source::SourceId) -> Input);
 
 impl Cluster {
     /// Keeps the texts; returns what each of them is, and the name and namespace that were asked for.

@@ -8,8 +8,8 @@ use crate::cli::{io, language};
 use crate::clients::addresses::addresses;
 use crate::cluster::reach::Position;
 use crate::diagnostic::{Diagnostics, Sentence, say};
-use crate::map::{self, Look, Picture, Width};
 use crate::output;
+use crate::output::diagram::{self, Look, Picture, Width};
 use crate::pipeline;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
@@ -71,5 +71,5 @@ fn map(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let cluster = session.take(report)?;
     let look = Look { width: Width::Wide, language: io::language(), is_alone: true };
     let picture = connectivity.iter().fold(Picture::of(&cluster, &found), Picture::checked);
-    io::write_stdout(&map::svg(&picture, look))
+    io::write_stdout(&diagram::svg(&picture, look))
 }

@@ -6,11 +6,11 @@ use super::{Subcommand, flags, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::{io, pages};
 
+use crate::analysis::lint;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
-use crate::lint;
+use crate::i18n::Language;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table};
-use crate::settings::Language;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "explain",

@@ -8,7 +8,7 @@ use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
-use crate::import::{Imported, import};
+use crate::pipeline::import::{Imported, import};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "import",

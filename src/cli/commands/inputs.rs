@@ -2,17 +2,17 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::analysis::lint;
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::RequestedRelease;
 use crate::cluster::reach::Access;
+use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
-use crate::documents::{self, Encoding};
-use crate::lint;
+use crate::k8s::documents::{self, Encoding};
 use crate::pipeline;
 use crate::render::shell_word;
-use crate::settings::set;
-use crate::source::{Location, SourceId, Span};
 use crate::values::Input;
+use crate::values::schema::set;
 use clap::{Arg, ArgMatches, Command};
 
 use super::flags::{option, repeated};

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, paths, text};
+use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::diagnostic::{Diagnostics, Sentence};
 use crate::output;
 use crate::pipeline;
-use crate::plan::Severity;
 use crate::values::Input;
 
 pub(super) const COMMAND: Subcommand = Subcommand {

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use crate::cluster::RequestedRelease;
+use crate::diagnostic::source::SourceId;
 use crate::diagnostic::{Diagnostics, Report};
-use crate::documents;
+use crate::k8s::documents;
 use crate::output::{report, results};
-use crate::passes::{self, Config};
 use crate::pipeline::{self, PostRendered};
-use crate::source::SourceId;
+use crate::post_render::{self, Config};
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, paths, text};
@@ -129,7 +129,7 @@ fn fail(matches: &ArgMatches, session: &Session, found: Diagnostics) -> Result<(
 /// Returns the result for a stream that is not even read as text, and whether hardening is on.
 fn pass_by(matches: &ArgMatches, session: &Session, file: Option<SourceId>, bytes: &[u8]) -> Option<(Done, bool)> {
     let config = match file {
-        Some(file) => passes::config::load(&session.sources, file).value?,
+        Some(file) => post_render::config::load(&session.sources, file).value?,
         None => Config::default(),
     };
     let config = with_flags(config, matches);

@@ -3,9 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
-use crate::install::Typed;
 use crate::output::{files, manifest};
 use crate::pipeline::{self, Manifests};
+use crate::render::install_notes::Typed;
 use crate::render::{Component, shell_word};
 use crate::values;
 use clap::{ArgMatches, Command};

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::{ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, text, texts};
+use crate::analysis::survival::Loss;
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::cluster::survival::Loss;
 use crate::diagnostic::Diagnostics;
 use crate::output;
 use crate::pipeline;

@@ -8,7 +8,7 @@ use crate::diagnostic::{Diagnostics, say};
 
 use super::part::{self, Part};
 use super::{refuse, unwritable};
-use crate::machine::place;
+use crate::sys::place;
 
 /// Refuses a path at which no new file can be made, for callers with much to do before they write it.
 pub(crate) fn expect_free(path: &Path, help: &'static str) -> Result<(), Diagnostics> {

@@ -6,8 +6,8 @@ use std::path::Path;
 
 use super::{reason, refuse, sealed_file, way_out};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
-use crate::documents;
-use crate::machine::closed::{Stream, is_closed};
+use crate::k8s::documents;
+use crate::sys::closed::{Stream, is_closed};
 
 /// What an input is expected to be.
 pub(crate) struct Expected {

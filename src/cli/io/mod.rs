@@ -17,9 +17,9 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
-use crate::documents::Encoding;
-use crate::machine::closed::{Stream, is_closed};
-use crate::settings::Language;
+use crate::i18n::Language;
+use crate::k8s::documents::Encoding;
+use crate::sys::closed::{Stream, is_closed};
 
 pub(crate) use directory::{write_directory, write_new};
 pub(crate) use file::{expect_free, overwrite_file, write_new_file, write_secret_file};

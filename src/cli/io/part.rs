@@ -8,7 +8,7 @@ use std::hash::{BuildHasher as _, RandomState};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
-use crate::machine::place;
+use crate::sys::place;
 
 /// How often a part is written again after another run has removed it as left over. Each run does so once, at its start.
 const TRIES: usize = 100;

@@ -12,8 +12,8 @@ use super::sentences::{self, Said};
 use super::{Access, Endpoint, Outside};
 use crate::cluster::model::Road;
 use crate::cluster::{Advertised, Role, naming};
+use crate::macros::words;
 use crate::values::{DnsStrategy, Exposure};
-use crate::words::words;
 
 words! {
     /// Where a client runs, from the nearest to the farthest.

@@ -20,10 +20,10 @@ use std::collections::BTreeMap;
 use crate::cluster::{
     Advertised, Cluster, ClusterNode, External, Fact, Jvm, Memory, Process, Release, Resources, Role, naming,
 };
+use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, say};
-use crate::patches;
-use crate::settings::Quantity;
-use crate::source::Location;
+use crate::k8s::Quantity;
+use crate::k8s::patch;
 use crate::values::{self, Advertise, Exposure, Loaded, Mode, Values};
 use crate::yaml::Node;
 
@@ -108,7 +108,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     let (Some(release), Some((version, keys))) = (release, version) else {
         return Report::failed(diagnostics);
     };
-    let patches = patches::read(loaded.tree.get("patches")).take(&mut diagnostics);
+    let patches = patch::read(loaded.tree.get("patches")).take(&mut diagnostics);
     let image = images::image(&input, &version);
     if let Some(found) = images::other_version(&input, &version) {
         diagnostics.push(found);

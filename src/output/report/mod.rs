@@ -14,12 +14,12 @@ use serde::Serialize;
 use super::json::{self, Finding};
 use super::positions::Positions;
 use super::{concise, one_line};
+use crate::analysis::discovery::LOSS;
+use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence};
-use crate::documents::{Identity, Origin};
-use crate::foreign::LOSS;
-use crate::passes::{Effect, Left, Planned};
+use crate::k8s::documents::{Identity, Origin};
 use crate::pipeline::{Changed, Expansion, PostRendered};
-use crate::source::Sources;
+use crate::post_render::{Effect, Left, Planned};
 use crate::yaml::edit::{CannotEdit, Edit};
 
 pub use outline::{Section, outline};

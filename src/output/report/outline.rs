@@ -6,12 +6,12 @@ use serde::Serialize;
 
 use super::parts::{Positions, parts, reasons};
 use super::{Text, Tongue, left_alone};
-use crate::documents::Identity;
-use crate::foreign::LOSS;
+use crate::analysis::discovery::LOSS;
+use crate::diagnostic::source::Sources;
+use crate::k8s::documents::Identity;
 use crate::output::one_line;
-use crate::passes::Effect;
 use crate::pipeline::{Changed, PostRendered};
-use crate::source::Sources;
+use crate::post_render::Effect;
 
 /// Everything that the report says about one object.
 #[derive(Clone, Debug, Default, Serialize)]

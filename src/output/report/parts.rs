@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::{ObjectEntry, Text, label_of};
-use crate::foreign::{Evidence, Found, Image, Part, Sign, Unsure, Workload};
+use crate::analysis::discovery::{Evidence, Found, Image, Part, Sign, Unsure, Workload};
+use crate::diagnostic::source::{Lines, Position, SourceId, Sources};
 use crate::output::one_line;
-use crate::source::{Lines, Position, SourceId, Sources};
 
 /// Writes a line for each part.
 pub(super) fn push(out: &mut Text, sources: &Sources, found: &Found) {

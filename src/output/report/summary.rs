@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use crate::diagnostic::{Sentence, say};
-use crate::documents::Identity;
+use crate::k8s::documents::Identity;
 use crate::output::one_line;
-use crate::passes;
 use crate::pipeline::PostRendered;
+use crate::post_render;
 
 /// Returns how many RocketMQ workloads the hardening passes changed and skipped. `report` is the report file, if any.
 pub(crate) fn hardening(done: &PostRendered, report: Option<&str>) -> Sentence {
-    let is_hardening = |name: &str| passes::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
+    let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
     let recognised = done.found.workloads.iter().map(|workload| &workload.identity);
     let mut unchanged = BTreeSet::new();
     unchanged.extend(recognised.chain(done.found.unsure.iter().map(|unsure| &unsure.identity)).map(Identity::key));

@@ -1,8 +1,8 @@
 //! The wording of the assumptions behind an outcome.
 
 use super::list;
-use crate::cluster::survival::{Assumption, Premise};
-use crate::settings::{Language, Said};
+use crate::analysis::survival::{Assumption, Premise};
+use crate::i18n::{Language, Said};
 
 /// Returns an assumption as a sentence.
 pub(super) fn sentence(assumption: &Assumption, language: Language) -> String {

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::clients::discovery::{self, BlockedConnection, DNS_PORT};
+use crate::analysis::connectivity::{self, BlockedConnection, DNS_PORT};
+use crate::analysis::discovery::Found;
+use crate::analysis::lint::code::POLICY_BLOCKS_PORT;
 use crate::cluster::Role;
+use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, say};
-use crate::documents;
-use crate::foreign::Found;
-use crate::lint::code::POLICY_BLOCKS_PORT;
-use crate::source::Location;
+use crate::k8s::documents;
 use crate::yaml::Node;
 
 /// A finding lists at most this many ports and connections.
@@ -43,7 +43,7 @@ pub(super) fn findings(found: &Found, trees: &[Node]) -> Diagnostics {
     if policies.is_empty() {
         return Diagnostics::new();
     }
-    let (connections, closed) = discovery::denied_traffic(found, trees);
+    let (connections, closed) = connectivity::denied_traffic(found, trees);
     for connection in connections.iter().filter(|connection| connection.is_certain) {
         if let Some(blocked) = policies.get_mut(&connection.policy.key()) {
             blocked.add(connection.port, describe(connection));

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::clients::discovery;
+use crate::analysis::connectivity;
+use crate::analysis::discovery::{Finder, Found, Nodes, Part, Workload, is_rendered};
 use crate::cluster::{RequestedRelease, Role};
-use crate::documents::{self, Document, Identity};
-use crate::foreign::{Finder, Found, Nodes, Part, Workload, is_rendered};
+use crate::diagnostic::source::{Location, Sources};
+use crate::k8s::documents::{self, Document, Identity};
 use crate::pipeline::rendered::Stream;
 use crate::pipeline::{self, expand};
-use crate::source::{Location, Sources};
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node, write};
 
@@ -146,7 +146,7 @@ fn unpinned_placement(workload: &Workload, part: &Part, trees: &[Node]) -> Place
 /// Returns the cluster of each workload: by its release, by the name servers that it uses, or by its cluster name.
 fn cluster_keys(found: &Found, trees: &[Node]) -> Vec<String> {
     let mut connected = BTreeMap::new();
-    for (number, workloads) in discovery::clusters(found, trees).into_iter().enumerate() {
+    for (number, workloads) in connectivity::clusters(found, trees).into_iter().enumerate() {
         connected.extend(workloads.into_iter().map(|index| (index, number)));
     }
     let key = |(index, workload): (usize, &Workload)| {

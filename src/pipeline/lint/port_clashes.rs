@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::port_claims::{Claim, Placement};
-use crate::cluster::checks;
+use crate::analysis::discovery::{Found, Workload};
+use crate::analysis::lint::checks;
+use crate::analysis::lint::code::HOST_PORT_CLASH;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, say};
-use crate::foreign::{Found, Workload};
-use crate::lint::code::HOST_PORT_CLASH;
 
 /// A finding lists at most this many ports.
 const MAX_LISTED: usize = 8;

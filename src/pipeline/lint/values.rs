@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::{Cluster, RequestedRelease, Role};
+use crate::diagnostic::source::{Location, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, say};
 use crate::pipeline::rendered::Stream;
 use crate::pipeline::{self, Manifests, patched};
 use crate::render::{self, Rendered};
-use crate::source::{Location, Sources};
 use crate::values::Input;
 use crate::yaml::{Node, Value};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
-use crate::documents::{self, CannotWrite, Document, Identity, Object, Origin, Written};
-use crate::passes::{self, Added, Context, Left, Pass, Plan, Planned};
+use crate::k8s::documents::{self, CannotWrite, Document, Identity, Object, Origin, Written};
+use crate::post_render::{self, Added, Context, Left, Pass, Plan, Planned};
 use crate::yaml::edit::{CannotEdit, Change};
 use crate::yaml::{FieldPath, Node, write};
 
@@ -56,7 +56,7 @@ pub(super) fn change<'a>(
     node: &Node,
 ) -> Result<Outcome<'a>, Diagnostics> {
     let objects = documents::objects(node);
-    let plans: Vec<Plan> = objects.iter().map(|object| passes::plan(passes, context, object)).collect();
+    let plans: Vec<Plan> = objects.iter().map(|object| post_render::plan(passes, context, object)).collect();
     let origin = Origin::of(document, node);
     let mut changes: Vec<Change> = Vec::new();
     let mut added = String::new();

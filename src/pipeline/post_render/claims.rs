@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::findings::from_template;
+use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
-use crate::documents::{Identity, Origin};
+use crate::k8s::documents::{Identity, Origin};
 use crate::pipeline::expand::Made;
 use crate::render::Rendered;
-use crate::source::Location;
 use crate::yaml::{FieldPath, Node};
 
 /// What clusters have taken so far.

@@ -1,7 +1,7 @@
 //! What post-rendering says about the documents of a stream.
 
 use crate::diagnostic::{Diagnostic, Severity, code, say};
-use crate::documents::{self, Document, Object, Origin};
+use crate::k8s::documents::{self, Document, Object, Origin};
 
 /// Names the template that `what` came from, when Helm says: a place in a stream that nobody sees is not enough.
 pub(super) fn from_template(found: Diagnostic, what: &str, origin: &Origin) -> Diagnostic {

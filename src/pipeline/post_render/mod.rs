@@ -18,10 +18,10 @@ pub use resource_list::post_render_config;
 use walk::{Reading, is_foreign, walk};
 
 use crate::cluster::RequestedRelease;
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report};
-use crate::documents;
-use crate::passes::{self, Config};
-use crate::source::{Location, SourceId, Sources, Span};
+use crate::k8s::documents;
+use crate::post_render::{self, Config};
 use crate::values::Input;
 
 /// Returns the result for a stream that nobody has to read: nothing in it can be changed; nothing for any other.
@@ -34,7 +34,7 @@ pub fn pass_by(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     if !config.allow_empty && documents::is_without_objects(&text) {
         return documents::is_empty(&text).then(|| Report::failed(nothing_there()));
     }
-    let passes = passes::wanted(config);
+    let passes = post_render::wanted(config);
     let is_for_rocketmq = passes.iter().all(|pass| pass.extent.is_hardening());
     (is_for_rocketmq && is_foreign(&text, &passes)).then(|| {
         let pieces = vec![Piece::Kept(Span::new(0, stream.len()))];

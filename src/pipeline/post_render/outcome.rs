@@ -1,12 +1,12 @@
 //! What comes of post-rendering.
 
 use super::change::Changed;
-use crate::cluster::checks;
+use crate::analysis::discovery::Found;
+use crate::analysis::lint::checks;
 use crate::cluster::model::Model;
 use crate::diagnostic::Diagnostics;
-use crate::documents::{Identity, Origin};
-use crate::foreign::Found;
-use crate::source::{Sources, Span};
+use crate::diagnostic::source::{Sources, Span};
+use crate::k8s::documents::{Identity, Origin};
 use crate::yaml::edit::{CannotEdit, Edit};
 
 /// A stream after post-rendering, with what was done.

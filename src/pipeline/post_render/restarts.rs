@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::change::Changed;
+use crate::analysis::discovery::{Found, Spread, Workload};
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
-use crate::documents::Identity;
-use crate::foreign::{Found, Spread, Workload};
-use crate::passes::{self, Effect, Planned};
+use crate::k8s::documents::Identity;
+use crate::post_render::{self, Effect, Planned};
 use crate::render::shell_word;
 
 /// So many workloads are named in one message.
@@ -16,7 +16,7 @@ const MOST_NAMES: usize = 6;
 pub(super) fn judge(found: &Found, objects: &mut [Changed]) -> Diagnostics {
     let is_restart = |change: &Planned| matches!(change.effect, Effect::RollingRestart | Effect::FullRestart);
     let restarted = having(objects, is_restart);
-    let apart = having(objects, |change| change.pass == passes::PLACEMENT && is_restart(change));
+    let apart = having(objects, |change| change.pass == post_render::PLACEMENT && is_restart(change));
     let spread = found.spread(|workload| restarted.contains(&workload.identity.key()));
     let mut warnings = Diagnostics::new();
     for group in &spread {
@@ -109,7 +109,8 @@ fn nodes(found: &Found, is_apart: impl Fn(&Workload) -> bool) -> Option<Diagnost
     let members = found.group_of(workload).unwrap_or_default();
     let names: Vec<String> = members.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { listed(&names) };
-    let message = say!("`{}` needs {} nodes: each Pod of {} gets one of its own", passes::PLACEMENT, needed, names);
+    let message =
+        say!("`{}` needs {} nodes: each Pod of {} gets one of its own", post_render::PLACEMENT, needed, names);
     let help = "with fewer nodes leave this pass out: name the others under `passes` of the configuration";
     Some(Diagnostic::warning(code::NODE_FOR_EACH_MEMBER, message).at(workload.location).help(help).note(
         "a Pod without a node stays Pending, holds the rollout up, and uses up the disruption budget: no node can be \

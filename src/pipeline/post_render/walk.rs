@@ -7,13 +7,13 @@ use super::claims::Claims;
 use super::findings::{excused, from_template, in_a_list};
 use super::outcome::{Expansion, Piece, PostRendered};
 use super::restarts;
+use crate::analysis::discovery::Finder;
 use crate::cluster::RequestedRelease;
+use crate::diagnostic::source::{SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, say};
-use crate::documents::{self, Document, Identity, Object, Origin, Written};
-use crate::foreign::Finder;
-use crate::passes::{self, Checksums, Config, Pass, Plan};
+use crate::k8s::documents::{self, Document, Identity, Object, Origin, Written};
 use crate::pipeline::expand::{self, OwnObject};
-use crate::source::{SourceId, Sources, Span};
+use crate::post_render::{self, Checksums, Config, Pass, Plan};
 use crate::values::{self, Input};
 use crate::yaml::{Node, Value};
 
@@ -102,7 +102,7 @@ impl<'a> Walk<'a> {
         reading: Reading,
         documents: &[Document<'_>],
     ) -> Self {
-        let passes = passes::wanted(config);
+        let passes = post_render::wanted(config);
         let is_needed = reading == Reading::Needed;
         let is_foreign = is_needed && is_foreign(sources.text(stream).as_bytes(), &passes);
         let is_quiet = |document: &Document<'_>| {
@@ -191,7 +191,7 @@ impl Walk<'_> {
         match self.reading {
             Reading::Whole => !self.passes.is_empty(),
             Reading::Needed => {
-                self.done.found.is_in(self.number) || passes::may_change(&self.passes, text) || is_hidden()
+                self.done.found.is_in(self.number) || post_render::may_change(&self.passes, text) || is_hidden()
             }
         }
     }
@@ -211,7 +211,7 @@ impl Walk<'_> {
             None => Fate::Keep,
             Some(Ok(node)) => self.fate(document, node, may_change),
             Some(Err(broken)) => {
-                let may_change = passes::may_change(&self.passes, document.content());
+                let may_change = post_render::may_change(&self.passes, document.content());
                 self.found.extend(broken.iter().map(|found| excused(document, found, may_change)).collect());
                 Fate::Keep
             }
@@ -345,11 +345,11 @@ impl Walk<'_> {
 
     /// Plans what the passes change in an object of the document with the current number.
     pub(super) fn plan(&self, object: &Object<'_>) -> Plan {
-        passes::plan(&self.passes, &self.context(), object)
+        post_render::plan(&self.passes, &self.context(), object)
     }
 
-    fn context(&self) -> passes::Context<'_> {
-        passes::Context {
+    fn context(&self) -> post_render::Context<'_> {
+        post_render::Context {
             config: self.config,
             found: &self.done.found,
             checksums: &self.checksums,

@@ -1,7 +1,7 @@
 //! What comes of brokers that manifests of others describe.
 
 use super::*;
-use crate::cluster::survival::{Messages, Sending};
+use crate::analysis::survival::{Messages, Sending};
 
 /// Sending, messages, and how many brokers are left of how many in each kind of group.
 type Told = (Sending, Messages, Vec<(u32, u32)>);

@@ -4,8 +4,8 @@ use super::{Series, container_of_controllers};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
 use crate::render::broker_config::number;
 use crate::render::objects::CLAIM;
-use crate::settings::format;
 use crate::values::PersistenceType;
+use crate::values::schema::format;
 
 /// One alert, in the words of Prometheus.
 pub(in crate::render) struct Alert {

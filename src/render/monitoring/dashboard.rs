@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{Series, alerts};
 use crate::cluster::Cluster;
-use crate::digest;
+use crate::k8s::digest;
 
 /// How a panel shows its query.
 #[derive(Clone, Copy)]

@@ -19,7 +19,7 @@ pub(super) mod dashboard;
 
 use super::Component;
 use crate::cluster::{Cluster, Role, naming};
-use crate::settings::format;
+use crate::values::schema::format;
 
 /// The series of one cluster.
 pub(super) struct Series {

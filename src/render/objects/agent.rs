@@ -9,7 +9,7 @@ use super::network::File;
 use super::{Sink, object, pod};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
-use crate::digest;
+use crate::k8s::digest;
 use crate::render::Component;
 use crate::render::subtree::mapping;
 use crate::values::Mode;

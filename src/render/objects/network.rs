@@ -8,7 +8,7 @@ use super::metadata::{Metadata, Pairs, pairs, selector};
 use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
-use crate::digest;
+use crate::k8s::digest;
 use crate::render::Component;
 use crate::render::subtree::{mapping, port_or_nothing, sequence, subtree, text_or_nothing};
 use crate::values::{ServiceType, TrafficPolicy};

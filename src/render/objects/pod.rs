@@ -9,9 +9,9 @@ use super::network::Port;
 use super::probe::{Question, Questions, Timing, Timings, probe, run};
 use super::{agent, credentials, joined, own_name, tls};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
+use crate::k8s::Quantity;
 use crate::render::Component;
 use crate::render::subtree::{Lists, mapping, merge, sequence, subtree};
-use crate::settings::Quantity;
 use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
 
@@ -327,7 +327,7 @@ fn resources(resources: &Resources) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::foreign::Variables;
+    use crate::analysis::discovery::Variables;
 
     #[test]
     fn kubernetes_makes_of_a_text_what_is_written() {

@@ -5,9 +5,9 @@ use minijinja::{Value, context};
 use super::metadata::Metadata;
 use super::{Object, object};
 use crate::cluster::{Cluster, naming};
+use crate::k8s::Quantity;
 use crate::render::Component;
 use crate::render::subtree::{mapping, sequence, subtree};
-use crate::settings::Quantity;
 use crate::values::PersistenceType;
 use crate::yaml;
 

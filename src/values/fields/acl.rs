@@ -1,7 +1,7 @@
 //! Accounts.
 
-use crate::settings::{Kind, format};
 use crate::values::Permission;
+use crate::values::schema::{Kind, format};
 
 section! {
     /// Accounts.

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::common::{OPTIONS, Workload, heap, limits, requests, resources};
-use crate::settings::{Field, Kind, Quantity, format};
+use crate::k8s::Quantity;
+use crate::values::schema::{Field, Kind, format};
 use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, Pairs, PersistenceType};
 
 section! {

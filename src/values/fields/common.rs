@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::settings::{Field, Fragment, Kind, Quantity, format};
+use crate::k8s::Quantity;
 use crate::values::Pairs;
+use crate::values::schema::{Field, Fragment, Kind, format};
 use crate::yaml::Node;
 
 pub(super) const LABELS: Kind = Kind::TextMap { key: &format::OWN_LABEL_KEY, value: &format::LABEL_VALUE };

@@ -1,7 +1,7 @@
 //! The web console.
 
 use super::common::{ANNOTATIONS, Workload};
-use crate::settings::{Kind, format};
+use crate::values::schema::{Kind, format};
 use crate::values::{Pairs, ServiceType};
 
 section! {

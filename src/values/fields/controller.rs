@@ -1,8 +1,9 @@
 //! The controllers.
 
 use super::common::{Jvm, OPTIONS, Workload, heap};
-use crate::settings::{Kind, Quantity, format};
+use crate::k8s::Quantity;
 use crate::values::Placement;
+use crate::values::schema::{Kind, format};
 
 section! {
     /// The controllers.

@@ -6,7 +6,7 @@ use super::{
     Acl, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv, NetworkPolicy,
     Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob,
 };
-use crate::settings::{Kind, format};
+use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
 use crate::yaml::{FieldPath, Node, Value};
 

@@ -23,8 +23,8 @@ macro_rules! section {
         }
 
         impl $name {
-            pub(super) const FIELDS: &[crate::settings::Field] =
-                &[$(crate::settings::Field::new($key, $kind, $doc, $doc_zh)$(.$mark())?, $($row,)?)*];
+            pub(super) const FIELDS: &[crate::values::schema::Field] =
+                &[$(crate::values::schema::Field::new($key, $kind, $doc, $doc_zh)$(.$mark())?, $($row,)?)*];
         }
     };
 }
@@ -49,4 +49,4 @@ pub use {
 };
 
 /// Every value, in the order in which the pages and the starter show them.
-pub const ROOT: crate::settings::Fields = &[Values::FIELDS];
+pub const ROOT: crate::values::schema::Fields = &[Values::FIELDS];

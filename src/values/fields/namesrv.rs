@@ -1,7 +1,7 @@
 //! The name servers.
 
 use super::common::{Jvm, OPTIONS, Workload, heap};
-use crate::settings::{Kind, format};
+use crate::values::schema::{Kind, format};
 
 section! {
     /// The name servers.

@@ -1,7 +1,8 @@
 //! How clients come in, and names.
 
 use super::common::ANNOTATIONS;
-use crate::settings::{Kind, PortRange, format};
+use crate::k8s::PortRange;
+use crate::values::schema::{Kind, format};
 use crate::values::{Advertise, DnsStrategy, Exposure, Pairs, TrafficPolicy};
 
 section! {

@@ -1,8 +1,9 @@
 //! Metrics, logs, the toolbox and the smoke test.
 
 use super::common::{COMMON, LABELS, PROBES, SMALL_RESOURCES, Workload};
-use crate::settings::{Kind, Quantity, format};
+use crate::k8s::Quantity;
 use crate::values::Pairs;
+use crate::values::schema::{Kind, format};
 
 section! {
     /// Prometheus metrics.

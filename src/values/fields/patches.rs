@@ -1,6 +1,6 @@
 //! The user's own patches.
 
-use crate::settings::{Field, Kind, format};
+use crate::values::schema::{Field, Kind, format};
 
 pub(super) const PATCH: &[Field] = &[
     Field::new(

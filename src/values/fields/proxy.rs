@@ -1,8 +1,8 @@
 //! The proxies.
 
 use super::common::{Jvm, OPTIONS, Workload, heap, limits, requests, resources};
-use crate::settings::{Kind, format};
 use crate::values::ServiceType;
+use crate::values::schema::{Kind, format};
 
 section! {
     /// The proxies.

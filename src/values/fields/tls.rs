@@ -1,6 +1,6 @@
 //! Certificates.
 
-use crate::settings::{Kind, format};
+use crate::values::schema::{Kind, format};
 use crate::values::{Encryption, IssuerKind};
 
 section! {

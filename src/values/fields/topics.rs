@@ -1,7 +1,7 @@
 //! Topics and consumer groups, and the Job that creates them.
 
 use super::common::Workload;
-use crate::settings::{Kind, format};
+use crate::values::schema::{Kind, format};
 use crate::values::{MessageType, TopicAccess};
 
 section! {

@@ -1,8 +1,8 @@
 //! Defaults, and what takes them out.
 
-use crate::settings::complete::section;
-use crate::settings::path::walk;
 use crate::values::ROOT;
+use crate::values::schema::complete::section;
+use crate::values::schema::path::walk;
 use crate::yaml::Node;
 
 #[test]

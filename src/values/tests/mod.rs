@@ -9,8 +9,8 @@ mod validate;
 use serde::Deserialize;
 
 use super::{ROOT, Values};
-use crate::settings::complete::section;
-use crate::settings::{Field, Fields, Kind, each};
+use crate::values::schema::complete::section;
+use crate::values::schema::{Field, Fields, Kind, each};
 use crate::yaml::Node;
 
 /// A row in every list and table, and an entry in every mapping, so that each field has a value to carry.
@@ -29,7 +29,7 @@ const FULL: &str = r#"{
 
 fn visit(fields: Fields, path: &str, check: &mut impl FnMut(&Field, &str)) {
     for field in each(fields) {
-        let path = crate::settings::path::join(path, field.name);
+        let path = crate::values::schema::path::join(path, field.name);
         check(field, &path);
         if let Kind::Section(below) | Kind::Rows(below) | Kind::Table { fields: below, .. } = &field.kind {
             visit(below, &path, check);

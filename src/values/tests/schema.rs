@@ -1,6 +1,6 @@
 //! The schema of the values.
 
-use crate::settings::Language;
+use crate::i18n::Language;
 use crate::values::schema;
 
 #[test]

@@ -1,7 +1,7 @@
 //! Secrets among the values.
 
-use crate::settings::secret::mask;
 use crate::values::ROOT;
+use crate::values::schema::secret::mask;
 use crate::yaml::Node;
 
 #[test]

@@ -198,7 +198,7 @@ fn texts_may_hold_such_characters() {
 
 #[test]
 fn an_empty_key_over_an_earlier_file_says_what_it_takes_out() {
-    let mut sources = crate::source::Sources::new();
+    let mut sources = crate::diagnostic::source::Sources::new();
     let files = ["broker: {groups: 2}\nnamesrv: {port: 1}", "broker:\nnamesrv: null\nconsole:\n"];
     let inputs = files.map(|text| crate::values::Input::File(sources.add("values.yaml", text)));
     let report = crate::values::load(&sources, &inputs);

@@ -1,7 +1,7 @@
 //! What is said of values that do not fit.
 
 use crate::diagnostic::Diagnostic;
-use crate::source::{SourceId, Sources};
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::values::{Input, Loaded, load};
 
 /// `text` is a file, or an expression when it begins with an option: `--set a=b`.
@@ -265,8 +265,9 @@ fn places_of_values() {
     let file = sources.add("values.yaml", "broker:\n  config:\n    flushDiskType: X\nnodes:\n- name: a\n");
     let set = sources.add("--set[0]", "nodes[0].address=10.0.0.1,namesrv.port=null");
     let loaded = load(&sources, &[Input::Set(set), Input::File(file)]).value.expect("values");
-    let slice =
-        |location: Option<crate::source::Location>| location.and_then(|at| sources.slice(at)).map(str::to_owned);
+    let slice = |location: Option<crate::diagnostic::source::Location>| {
+        location.and_then(|at| sources.slice(at)).map(str::to_owned)
+    };
     assert_eq!(slice(loaded.location("broker.config.flushDiskType")).as_deref(), Some("X"));
     assert_eq!(slice(loaded.key_location("broker.config.flushDiskType")).as_deref(), Some("flushDiskType"));
     assert_eq!(slice(loaded.key_location("broker.config.absent")).as_deref(), Some("config"));

@@ -24,8 +24,8 @@ pub use between::between;
 pub use change::Change;
 
 use super::{Duplicates, FieldPath, Node, Step, parse};
-use crate::source::{Sources, Span, in_order};
-use crate::words::words;
+use crate::diagnostic::source::{Sources, Span, in_order};
+use crate::macros::words;
 use insert::Old;
 use tree::Tree;
 

@@ -1,4 +1,4 @@
-//! Faults in healthy manifests, each with what `rmq lint` says to it; `tests/lint/kinds.txt` tells how they are written.
+//! Faults in healthy manifests, each with what `rmq lint` says to it; `tests/data/lint/kinds.txt` tells how they are written.
 
 use std::fs;
 use std::io::{Error, Result};

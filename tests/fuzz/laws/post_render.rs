@@ -1,8 +1,8 @@
 //! `post-render`: a result or an error, twice is once, and what is not changed keeps its bytes.
 
 use rmq::diagnostic::{Diagnostics, code};
-use rmq::passes::Config;
 use rmq::pipeline::PostRendered;
+use rmq::post_render::Config;
 use rmq::yaml::{self, edit};
 
 use super::answer::Answer;

@@ -1,7 +1,7 @@
 //! Our reader of YAML beside that of Kubernetes.
 
 use rmq::diagnostic::code;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use rmq::yaml::{self, Duplicates};
 use serde_json::Value;
 

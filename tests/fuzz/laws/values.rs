@@ -1,11 +1,11 @@
 //! Values, rendered: manifests or errors with their places, and no text of the values becomes structure.
 
 use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::diagnostic::{Diagnostic, Report, Severity, code};
 use rmq::output::concise;
 use rmq::pipeline::{self, Manifests};
 use rmq::render::Rendered;
-use rmq::source::{Sources, Span};
 use rmq::values::Input;
 use rmq::yaml::{self, Duplicates, Entry, Mapping, Node, Value, write};
 

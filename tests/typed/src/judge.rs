@@ -9,7 +9,7 @@ use super::{KINDS, Read};
 
 /// Returns what `rmq` finds in an object.
 pub(super) fn ours(object: &Value) -> Diagnostics {
-    rmq::typed::check(&serde_json::from_value(object.clone()).unwrap())
+    rmq::k8s::schema::check(&serde_json::from_value(object.clone()).unwrap())
 }
 
 /// Puts something of another type at every place of a value, one after the other.
@@ -38,14 +38,14 @@ fn reader(object: &Value) -> Option<Read> {
 
 /// Every object that the examples render, as JSON.
 fn objects() -> Vec<Value> {
-    let examples = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../golden"));
+    let examples = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../data/golden"));
     let mut found = Vec::new();
     for file in std::fs::read_dir(examples).unwrap().map(|entry| entry.unwrap().path()) {
         if file.extension().is_none_or(|ending| ending != "yaml") {
             continue;
         }
         let text = std::fs::read_to_string(&file).unwrap();
-        let id = rmq::source::Sources::new().add("golden.yaml", text.as_str());
+        let id = rmq::diagnostic::source::Sources::new().add("golden.yaml", text.as_str());
         for chunk in rmq::yaml::split(&text).unwrap() {
             let node = rmq::yaml::parse(id, &text, chunk.content, rmq::yaml::Duplicates::LastWins).unwrap();
             found.push(serde_json::to_value(node).unwrap());

@@ -99,7 +99,7 @@ fn table() -> String {
 
 #[test]
 fn the_table_says_what_the_types_read() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/typed/types.txt");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/k8s/schema/types.txt");
     let expected = table();
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(path, &expected).unwrap();

@@ -21,7 +21,7 @@ fn judge(object: &str, patch: &str) -> serde_json::Value {
 fn ours(object: &str, patch: &str) -> serde_json::Value {
     let patch: serde_json::Value = serde_json::from_str(patch).unwrap();
     let list = serde_json::json!([{"target": {"name": "x"}, "strategic": patch}]);
-    let patches = rmq::patches::read(Some(&serde_json::from_value(list).unwrap())).value.unwrap();
+    let patches = rmq::k8s::patch::read(Some(&serde_json::from_value(list).unwrap())).value.unwrap();
     let object: Node = serde_json::from_str(object).unwrap();
     serde_json::to_value(patches.first().unwrap().apply(&object, "x").value.unwrap()).unwrap()
 }

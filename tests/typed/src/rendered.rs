@@ -12,7 +12,7 @@ const OTHERS: [&str; 3] = ["Certificate", "PodMonitor", "PrometheusRule"];
 
 #[test]
 fn every_field_that_we_render_has_a_type_that_takes_it() {
-    let golden = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../golden"));
+    let golden = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../data/golden"));
     let files = std::fs::read_dir(golden).unwrap().map(|entry| entry.unwrap().path());
     let (mut read, mut passed_by) = (0, BTreeSet::new());
     for file in files.filter(|file| file.extension().is_some_and(|ending| ending == "yaml")) {

@@ -4,7 +4,7 @@ import { h, uniqueId } from "../dom";
 import type { Engine } from "../engine/engine";
 import type { Cluster, Drawn, Text } from "../engine/protocol";
 import type { Language } from "../state/state";
-import SHAPES from "../../../src/map/shapes.css?raw";
+import SHAPES from "../../../src/output/diagram/shapes.css?raw";
 
 /** A part of the map, by what stands on it. */
 export type Part = { kind: "from" | "pod" | "finding" | "node"; name: string; findings: Mark[] };

@@ -1,7 +1,7 @@
 /** Findings in Chinese, from the tables of the library: a part of its own, for those who read Chinese. */
 
-import joints from "../../../src/diagnostic/chinese/joints.txt?raw";
-import sentences from "../../../src/diagnostic/chinese/sentences.txt?raw";
+import joints from "../../../src/i18n/chinese/joints.txt?raw";
+import sentences from "../../../src/i18n/chinese/sentences.txt?raw";
 import type { Finding, Said } from "../engine/protocol";
 import { sentence } from "./note";
 
@@ -14,7 +14,7 @@ export function inChinese(english: string, { sentences = [] }: Finding): string 
   return text === null ? sentence(english) : text + (/[。？！：）]$/.test(text) ? "" : "。");
 }
 
-/** Returns a sentence in Chinese, or null; src/diagnostic/chinese/mod.rs does the same for the command line. */
+/** Returns a sentence in Chinese, or null; src/i18n/chinese/mod.rs does the same for the command line. */
 function chinese({ template, gaps }: Said): string | null {
   const known = TABLE.get(template);
   if (known === undefined) return null;

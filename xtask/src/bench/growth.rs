@@ -10,7 +10,7 @@ use super::millis;
 use super::scale::{MOST_GROWTH, SPAWNS, file, row};
 use crate::build::{self, Profile};
 
-const CLUSTER: &str = include_str!("../../../tests/lint/healthy.yaml");
+const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 
 /// Writes an input of the given size under the given name, and returns the arguments that read it.
 type Input = fn(&str, usize) -> Result<Vec<PathBuf>>;

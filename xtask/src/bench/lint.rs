@@ -14,7 +14,7 @@ use crate::build::{self, Profile};
 use crate::judges::go::{self, Compiler, KUBECONFORM};
 
 /// The cluster that stands there again and again, each time in a namespace of its own.
-const CLUSTER: &str = include_str!("../../../tests/lint/healthy.yaml");
+const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 const CLUSTERS: usize = 2000;
 const SPAWNS: usize = 5;
 const MOST_GROWTH: f64 = 4.4;

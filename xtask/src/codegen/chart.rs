@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use rmq::settings::Language;
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
+use rmq::i18n::Language;
 use rmq::values::{self, Exposure, Mode, Starter, Storage};
 use rmq::yaml::{self, Duplicates};
 use serde_json::{Map, Value, json};

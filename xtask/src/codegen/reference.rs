@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-use rmq::settings::{Field, Fields, Kind, Language, default, find_path};
+use rmq::i18n::Language;
+use rmq::values::schema::{Field, Fields, Kind, default, find_path};
 use rmq::values::{COMMON, ROOT};
 use rmq::yaml::{Node, write};
 

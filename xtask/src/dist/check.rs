@@ -86,7 +86,7 @@ fn started(system: System, program: &Path) -> Result<Command> {
 
 /// Older versions of Wine lack one library; Windows looks for it beside the program first.
 fn add_library_of_windows(program: &Path) -> Result<()> {
-    let source = process::project_root().join("tests/judges/wine/bcryptprimitives.c");
+    let source = process::project_root().join("tests/tools/wine/bcryptprimitives.c");
     let mut compiler = Command::new("x86_64-w64-mingw32-gcc");
     compiler.arg("-shared").arg(source).arg("-ladvapi32");
     process::output(compiler.arg("-o").arg(program.with_file_name("bcryptprimitives.dll"))).map(drop)
@@ -160,7 +160,7 @@ fn krew(shipped: &Shipped, want: &[u8]) -> Result<()> {
 
 /// The schema of `CycloneDX` takes the list.
 fn bill(shipped: &Shipped) -> Result<()> {
-    let judge = process::project_root().join("tests/judges/cyclonedx");
+    let judge = process::project_root().join("tests/tools/cyclonedx");
     let (python, _) = scripts::python(&judge)?;
     process::run(
         Command::new(python).arg(judge.join("check.py")).arg(shipped.folder.join(format!("rmq-{VERSION}.cdx.json"))),

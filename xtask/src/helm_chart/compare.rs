@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use rmq::documents;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::k8s::documents;
 use serde_json::{Value, json};
 
 /// What Helm wants on every object, and what the chart therefore adds.

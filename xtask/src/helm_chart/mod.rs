@@ -87,7 +87,7 @@ fn example_files() -> Result<Vec<PathBuf>> {
     let root = process::project_root();
     let entries = std::fs::read_dir(root.join("examples"))?;
     let mut files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
-    files.push(root.join("tests/judges/helm/smoke-test.yaml"));
+    files.push(root.join("tests/tools/helm/smoke-test.yaml"));
     files.sort();
     Ok(files)
 }
@@ -133,7 +133,7 @@ const FAULTS: &[(&str, &str, &str)] = &[
 
 fn planted(place: &Place) -> Result<()> {
     let root = process::project_root();
-    let values = ["tests/judges/helm/smoke-test.yaml", "examples/minimal.yaml"].map(|file| root.join(file));
+    let values = ["tests/tools/helm/smoke-test.yaml", "examples/minimal.yaml"].map(|file| root.join(file));
     for helm in &place.helms {
         for (file, old, new) in FAULTS {
             let chart = place.altered_chart(file, old, new)?;

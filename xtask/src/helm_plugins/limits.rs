@@ -31,7 +31,7 @@ fn post_renderer_in_wasm() -> Result<()> {
     std::fs::write(folder.join("plugin.yaml"), metadata)?;
     std::fs::write(folder.join("plugin.wasm"), guest::saying_its_input()?)?;
     helm.install(&folder, &[])?.success("install a post-renderer in WebAssembly")?;
-    let call = ["template", "merged", "tests/judges/helm/chart", "--post-renderer", "wasm-post-renderer"];
+    let call = ["template", "merged", "tests/tools/helm/chart", "--post-renderer", "wasm-post-renderer"];
     let why = "a post-renderer in WebAssembly; when it works, rmq can be one";
     helm.call(&call)?.failure(1, r#"{"manifests":{},"extraArgs":[]}"#, why)?;
     for (output, code, words) in OUTPUTS {

@@ -57,7 +57,7 @@ fn prepare(party: &Party, helm: &Helm) -> Result<()> {
         symlink(&archive, folder.join(format!("{plugin}-{}{ending}", dist::VERSION)))?;
     }
     let root = process::project_root();
-    symlink(root.join("tests/judges/helm/cluster"), folder.join("chart"))?;
+    symlink(root.join("tests/tools/helm/cluster"), folder.join("chart"))?;
     symlink(root.join("examples/three-nodes.yaml"), folder.join("values.yaml"))?;
     Ok(())
 }

@@ -8,7 +8,7 @@ use super::Party;
 use super::home::{Answer, Helm, Version};
 
 /// A chart with a cluster, an object that is none of our business, and a hook.
-pub const CHART: [&str; 5] = ["template", "mq", "tests/judges/helm/cluster", "-n", "prod"];
+pub const CHART: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
 
 /// Checks the package.
 pub fn check(party: &Party) -> Result<()> {

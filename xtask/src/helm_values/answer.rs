@@ -5,7 +5,7 @@ use std::fmt;
 use std::process::Output;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{self, Duplicates, Node, parse};
 use serde_json::{Map, Value};
 

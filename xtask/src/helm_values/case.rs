@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use rmq::source::{Sources, Span};
+use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{Duplicates, parse};
 use serde::Deserialize;
 use serde_json::Value;
@@ -71,7 +71,7 @@ pub struct Deviation {
 
 /// Reads the table and refuses rows that say nothing, say two things, or stand twice.
 pub fn read() -> Result<Vec<Case>> {
-    let path = process::project_root().join("tests/judges/helm/cases.yaml");
+    let path = process::project_root().join("tests/tools/helm/cases.yaml");
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
     let mut sources = Sources::new();
     let source = sources.add("cases.yaml", text.as_str());

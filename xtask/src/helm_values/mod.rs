@@ -1,6 +1,6 @@
 //! How values merge: real Helm and `rmq` get the same words, and a table says what each must make of them.
 //!
-//! tests/judges/helm/cases.yaml is the table, with expectations written by hand. Each case leaves its folder in
+//! tests/tools/helm/cases.yaml is the table, with expectations written by hand. Each case leaves its folder in
 //! target/helm-values, so that a call can be repeated.
 
 mod answer;
@@ -92,7 +92,7 @@ impl Programs {
         Ok(Self {
             helm: [helm(go::HELM[0])?, helm(go::HELM[1])?],
             rmq: build::native("rmq", Profile::Dev)?,
-            chart: process::project_root().join("tests/judges/helm/chart"),
+            chart: process::project_root().join("tests/tools/helm/chart"),
         })
     }
 

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
-use rmq::coredns::plugins::{OPTIONS, PLUGINS, VERSION};
+use rmq::clients::coredns::plugins::{OPTIONS, PLUGINS, VERSION};
 
 use super::kubernetes;
 use crate::{build, process};

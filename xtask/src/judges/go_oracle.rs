@@ -31,7 +31,7 @@ pub struct Reading {
 
 /// Builds the program, unless the cache has it, and returns its path.
 pub fn build() -> Result<PathBuf> {
-    let sources = process::project_root().join("tests/judges/go-oracle");
+    let sources = process::project_root().join("tests/tools/go-oracle");
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
     let recipe = [read("go.mod")?, read("go.sum")?, read("main.go")?, read("corefile.go")?, go::version()?];
     let folder = cache::keyed("go-oracle", &recipe.each_ref().map(String::as_str), |folder| {

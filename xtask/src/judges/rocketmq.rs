@@ -84,7 +84,7 @@ impl Release {
 
     fn class_path(&self) -> Result<OsString> {
         let jars = self.jars()?;
-        let classes = classes("rocketmq-judge", "tests/judges/rocketmq", &self.version, &jars)?;
+        let classes = classes("rocketmq-judge", "tests/tools/rocketmq", &self.version, &jars)?;
         std::env::join_paths([classes, jars.join("*")]).context("a folder of the class path has a colon")
     }
 }
@@ -131,9 +131,9 @@ pub fn driver(version: &str) -> Result<PathBuf> {
     classes("rocketmq-driver", "tests/e2e/java", version, &servers(version)?)
 }
 
-/// Returns a command that runs `Probe` of tests/judges/acl among these jars.
+/// Returns a command that runs `Probe` of tests/tools/acl among these jars.
 pub fn acl_probe(version: &str, jars: &Path) -> Result<Command> {
-    let classes = classes("rocketmq-acl-probe", "tests/judges/acl", version, jars)?;
+    let classes = classes("rocketmq-acl-probe", "tests/tools/acl", version, jars)?;
     let mut command = Command::new("java");
     command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]);
     command.arg(std::env::join_paths([classes, jars.join("*")])?).arg("Probe");
@@ -244,7 +244,7 @@ pub fn check_all_read(findings: &[Finding]) -> Result<()> {
 
 /// Fails when `rmq` accepts a time zone that Java does not know; one that is planted must be found.
 pub fn check_time_zones() -> Result<()> {
-    let names = std::fs::read_to_string(process::project_root().join("src/settings/format/timezones.txt"))?;
+    let names = std::fs::read_to_string(process::project_root().join("src/values/schema/format/timezones.txt"))?;
     let mut java = Release::find("4.9.7")?.java("TimeZones", &[])?;
     let unknown = String::from_utf8(process::output(java.arg("Asia/Beijing").args(names.lines()))?)?;
     ensure!(unknown == "Asia/Beijing\n", "Java does not know these time zones, or knows the planted one: {unknown:?}");

@@ -2,10 +2,10 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
-use rmq::documents::{self, Document};
-use rmq::passes::{self, Checksums, Config, Context};
+use rmq::diagnostic::source::{SourceId, Sources};
+use rmq::k8s::documents::{self, Document};
 use rmq::pipeline::{self, PostRendered};
-use rmq::source::{SourceId, Sources};
+use rmq::post_render::{self, Checksums, Config, Context};
 use rmq::yaml::edit::{self, Change};
 use rmq::yaml::{Node, Step, Value as Tree};
 use serde_json::Value;
@@ -70,12 +70,12 @@ fn planned(source: SourceId, stream: &str, config: &Config, done: &PostRendered)
 
 /// Returns what Kubernetes is to read in place of a document.
 fn planned_of(number: usize, node: &Node, config: &Config, done: &PostRendered) -> Vec<Value> {
-    let wanted = passes::wanted(config);
+    let wanted = post_render::wanted(config);
     let checksums = Checksums::default();
     let context = Context { config, found: &done.found, checksums: &checksums, document: number, namespace: None };
     let (mut after, mut new, mut appended) = (node.clone(), Vec::new(), Vec::new());
     for object in documents::objects(node) {
-        let plan = passes::plan(&wanted, &context, &object);
+        let plan = post_render::plan(&wanted, &context, &object);
         for change in plan.in_document(&object.path) {
             // A change that leads nowhere is refused by the product as well.
             let _ = Change::apply(&change, &mut after);

@@ -9,7 +9,7 @@ mod mutate;
 use std::path::Path;
 
 use anyhow::{Result, ensure};
-use rmq::passes::{Config, config::Images};
+use rmq::post_render::{Config, config::Images};
 
 use crate::judges::go_oracle::{self, Reading};
 use crate::process;
@@ -109,7 +109,7 @@ fn shrunk(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<
 /// Returns the documents that mutants are made of: every way to write a workload, and real ones.
 fn seeds() -> Result<Vec<String>> {
     let mut seeds = vec![include_str!("forms.yaml").to_owned()];
-    let entries = std::fs::read_dir(process::project_root().join("tests/streams"))?;
+    let entries = std::fs::read_dir(process::project_root().join("tests/data/streams"))?;
     let mut paths: Vec<_> = entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?;
     paths.sort();
     for path in paths.iter().filter(|path| path.extension().is_some_and(|found| found == "yaml")) {

@@ -11,7 +11,7 @@ const WAYS: [(&str, &[&str]); 2] =
 
 /// In the folder `NAME.yaml` is a stream; files with two endings are what tests expect of one.
 pub fn cases() -> Result<Vec<Case>> {
-    let folder = process::project_root().join("tests/streams");
+    let folder = process::project_root().join("tests/data/streams");
     let mut cases = Vec::new();
     for entry in std::fs::read_dir(&folder)? {
         let path = entry?.path();

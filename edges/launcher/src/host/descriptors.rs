@@ -7,7 +7,7 @@ use std::path::Path;
 use wasi::{Errno, Filetype};
 
 use super::errno;
-use rmq::machine::closed::{Stream, is_closed};
+use rmq::sys::closed::{Stream, is_closed};
 
 /// The numbers below are the standard streams.
 const FIRST: usize = 3;

@@ -10,7 +10,7 @@ use super::descriptors::{self, Descriptor};
 use super::errno;
 use crate::view::{Opened, Target};
 use crate::words::Use;
-use rmq::machine::place;
+use rmq::sys::place;
 
 /// How a path is to be opened.
 #[derive(Clone, Copy)]

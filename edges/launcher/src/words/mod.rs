@@ -4,7 +4,7 @@
 
 use std::ffi::{OsStr, OsString};
 
-use rmq::settings::set;
+use rmq::values::schema::set;
 
 use crate::Call;
 

@@ -1,8 +1,8 @@
 //! `rmq coredns custom`.
 
-use crate::coredns::Strategy;
-use crate::coredns::distribution::Distribution;
-use crate::coredns::remarks::AFTERWARDS;
+use crate::clients::coredns::Strategy;
+use crate::clients::coredns::distribution::Distribution;
+use crate::clients::coredns::remarks::AFTERWARDS;
 use crate::diagnostic::Diagnostics;
 use clap::{ArgMatches, Command};
 

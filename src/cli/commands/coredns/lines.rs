@@ -5,8 +5,8 @@ use clap::{ArgMatches, Command, value_parser};
 use super::super::{Subcommand, flags, inputs};
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::coredns::remarks::AFTERWARDS;
-use crate::coredns::{PORT, Strategy};
+use crate::clients::coredns::remarks::AFTERWARDS;
+use crate::clients::coredns::{PORT, Strategy};
 use crate::diagnostic::Diagnostics;
 use crate::pipeline;
 

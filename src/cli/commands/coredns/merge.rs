@@ -2,10 +2,10 @@
 
 use std::path::PathBuf;
 
+use crate::clients::coredns::Strategy;
+use crate::clients::coredns::merge::Job;
+use crate::clients::coredns::remarks::AFTERWARDS;
 use crate::cluster::RequestedRelease;
-use crate::coredns::Strategy;
-use crate::coredns::merge::Job;
-use crate::coredns::remarks::AFTERWARDS;
 use crate::diagnostic::{Diagnostics, Sentence};
 use crate::output::diff;
 use crate::pipeline;

@@ -7,7 +7,7 @@ mod merge;
 use clap::Arg;
 
 use super::{Subcommand, flags};
-use crate::coredns::Strategy;
+use crate::clients::coredns::Strategy;
 
 pub(super) const GROUP: Subcommand = Subcommand {
     name: "coredns",

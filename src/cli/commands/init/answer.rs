@@ -1,8 +1,8 @@
 //! What an answer may be: the forms of the values that it becomes, for a flag and for a line that a person typed.
 
+use crate::diagnostic::redact::MASK;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
-use crate::secret::MASK;
-use crate::settings::format::{ABSOLUTE_PATH, ADDRESS, Format, NAME, REGISTRY, Refusal};
+use crate::values::schema::format::{ABSOLUTE_PATH, ADDRESS, Format, NAME, REGISTRY, Refusal};
 use crate::values::{Mode, Storage, default_at};
 use crate::yaml::Value;
 

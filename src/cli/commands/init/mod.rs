@@ -7,9 +7,9 @@ use std::path::PathBuf;
 
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::{Diagnostics, Sentence};
+use crate::i18n::Language;
 use crate::pipeline;
 use crate::render::shell_word;
-use crate::settings::Language;
 use crate::values::{self, Exposure, Input, Mode, Starter, Storage};
 use clap::{Arg, ArgMatches, Command};
 

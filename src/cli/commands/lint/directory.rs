@@ -5,13 +5,13 @@ use std::path::Path;
 
 use super::summary::{Reason, Skipped};
 use super::together;
+use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
-use crate::documents::{self, Pasted};
-use crate::lint::{self, Relevance};
+use crate::k8s::documents::{self, Pasted};
 use crate::pipeline::Linted;
-use crate::source::{SourceId, Sources};
 
 /// Parts of a path that suggest RocketMQ when the content cannot be read.
 const TELLING_NAMES: [&str; 7] = ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
@@ -69,7 +69,7 @@ fn is_third_party_chart(path: &Path) -> bool {
 }
 
 fn digest(text: &str) -> String {
-    crate::digest::hex(text.as_bytes())
+    crate::k8s::digest::hex(text.as_bytes())
 }
 
 struct Reader<'a> {

@@ -6,10 +6,10 @@ mod summary;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use crate::analysis::lint::{self, Left};
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
-use crate::lint::{self, Left};
 use crate::pipeline::{self, Linted};
-use crate::source::{Location, SourceId, Sources, Span};
 use crate::values::Input;
 use clap::{Arg, ArgAction, ArgMatches, Command};
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::lint::Left;
 use crate::diagnostic::{Diagnostics, Severity};
-use crate::lint::Left;
+use crate::i18n::{Language, Said};
 use crate::output::grouped;
-use crate::settings::{Language, Said};
 
 /// The most paths that are named for one reason.
 const MAX_NAMED: usize = 5;

@@ -15,7 +15,7 @@ use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "linted",
-    about: "each fault of tests/lint/kinds.txt is applied: the API server refuses just those of which rmq lint says so",
+    about: "each fault of tests/data/lint/kinds.txt is applied: the API server refuses just those of which rmq lint says so",
     extent: Extent::All,
     tools: &[],
     run,
@@ -36,7 +36,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     NODES.iter().try_for_each(|(node, _)| world.cordon(node, true))?;
     NAMESPACES.iter().try_for_each(|name| world.create_open_namespace(name))?;
     // What `rmq` leaves to others is not judged.
-    let mut faults = faults::read(&world.tools.project.join("tests/lint"))?;
+    let mut faults = faults::read(&world.tools.project.join("tests/data/lint"))?;
     faults.retain(|fault| {
         !UNKNOWN.iter().any(|group| fault.text.contains(group)) && !fault.about.ends_with("for others")
     });

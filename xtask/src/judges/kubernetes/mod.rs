@@ -45,7 +45,7 @@ pub fn build() -> Result<PathBuf> {
 
 /// Returns the folder with the sources of the binary.
 pub fn sources() -> PathBuf {
-    process::project_root().join("tests/judges/kubernetes")
+    process::project_root().join("tests/tools/kubernetes")
 }
 
 /// Returns the lines of go.mod that choose the versions.

@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::merge::{self, Job, Places};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::Access;
-use rmq::coredns::Strategy;
-use rmq::coredns::merge::{self, Job, Places};
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 use rmq::values::Input;
 use serde_json::{Map, Value};
 

@@ -2,9 +2,9 @@
 
 use rmq::clients::addresses::{Address, addresses as all};
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
 use rmq::output::addresses;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use super::tongue;

@@ -1,11 +1,11 @@
 //! What the words of the other calls may be.
 
 use rmq::clients::code;
+use rmq::clients::coredns::{Strategy, distribution};
 use rmq::clients::hosts::Os;
 use rmq::cluster::reach::Position;
-use rmq::coredns::{Strategy, distribution};
 use rmq::diagnostic::Report;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Deserialize)]

@@ -3,7 +3,7 @@
 use rmq::clients::code::{self, File, Language};
 use rmq::cluster::reach::Position;
 use rmq::diagnostic::Report;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use super::word::Word;

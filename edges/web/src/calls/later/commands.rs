@@ -1,9 +1,9 @@
 //! By which commands a cluster comes to Kubernetes.
 
 use rmq::diagnostic::Report;
-use rmq::install::{self, Way};
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
+use rmq::render::install_notes::{self, Way};
 use serde::{Deserialize, Serialize};
 
 use crate::request::Cluster;
@@ -21,5 +21,5 @@ pub(crate) struct Response {
 
 pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
-    pipeline::known(sources, &inputs, &release).map(|cluster| Response { ways: install::ways(&cluster) })
+    pipeline::known(sources, &inputs, &release).map(|cluster| Response { ways: install_notes::ways(&cluster) })
 }

@@ -1,8 +1,8 @@
 //! What may stand at a place.
 
 use rmq::diagnostic::Report;
-use rmq::editor::{self, Completion};
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::values::editor::{self, Completion};
 use serde::Serialize;
 
 use super::Cursor;

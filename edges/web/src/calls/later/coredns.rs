@@ -1,10 +1,10 @@
 //! `rmq coredns hosts|zone|rewrite`.
 
-use rmq::coredns::{PORT, Strategy};
+use rmq::clients::coredns::{PORT, Strategy};
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use serde::Deserialize;
 
 use super::Output;

@@ -1,10 +1,10 @@
 //! `rmq coredns custom`.
 
-use rmq::coredns::Strategy;
-use rmq::coredns::distribution::Distribution;
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::distribution::Distribution;
 use rmq::diagnostic::Report;
-use rmq::settings::Language;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
 use serde::{Deserialize, Serialize};
 
 use super::word::Word;

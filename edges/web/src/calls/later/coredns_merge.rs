@@ -1,10 +1,10 @@
 //! `rmq coredns merge`.
 
-use rmq::coredns::Strategy;
-use rmq::coredns::merge::Job;
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::merge::Job;
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use crate::request::{Cluster, Text};

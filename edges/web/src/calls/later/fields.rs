@@ -1,8 +1,8 @@
 //! Every field of the values.
 
 use rmq::diagnostic::Report;
-use rmq::editor::{self, FieldInfo};
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::values::editor::{self, FieldInfo};
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Deserialize)]

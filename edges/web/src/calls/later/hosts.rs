@@ -2,7 +2,7 @@
 
 use rmq::clients::hosts::{self, Form, Os};
 use rmq::diagnostic::Report;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
 use serde::Deserialize;
 
 use super::Output;

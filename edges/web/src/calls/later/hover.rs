@@ -1,8 +1,8 @@
 //! What the key at a place is for.
 
 use rmq::diagnostic::Report;
-use rmq::editor;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::values::editor;
 use serde::Serialize;
 
 use super::Cursor;

@@ -1,11 +1,11 @@
 //! `rmq lint`.
 
+use rmq::analysis::lint::{self, Left};
+use rmq::diagnostic::source::{Location, SourceId, Sources, Span};
 use rmq::diagnostic::{Diagnostics, Report, Sentence};
-use rmq::documents;
-use rmq::lint::{self, Left};
+use rmq::i18n::Language;
+use rmq::k8s::documents;
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::{Location, SourceId, Sources, Span};
 use serde::{Deserialize, Serialize};
 
 use super::tongue;

@@ -1,12 +1,12 @@
 //! `rmq addresses -o svg`, and `rmq survives` for what is taken away on the map.
 
-use rmq::cluster::survival::{Loss, Setup};
+use rmq::analysis::survival::{Loss, Setup};
 use rmq::diagnostic::Report;
-use rmq::map::{self, Look, Picture, Width};
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
+use rmq::output::diagram::{self, Look, Picture, Width};
 use rmq::output::survival;
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use crate::request::Cluster;
@@ -69,7 +69,7 @@ pub(crate) fn told(picture: Picture, setup: Setup, look: Look, without: Vec<Stri
     let assessment = setup.with_nodes(&without).assess(&loss);
     let picture = if without.is_empty() { picture } else { picture.after(&without, assessment.as_ref().ok()) };
     Response {
-        svg: map::svg(&picture, look),
+        svg: diagram::svg(&picture, look),
         is_survived: assessment.as_ref().ok().map(|assessment| assessment.outcome().is_survived()),
         outcome: assessment.map_or_else(String::from, |one| survival::report(&[(&said, &one)], look.language)),
         without,

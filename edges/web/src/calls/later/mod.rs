@@ -22,11 +22,12 @@ mod word;
 
 use rmq::clients::connectivity::Connectivity;
 use rmq::cluster::reach::Access;
-use rmq::diagnostic::{Report, chinese};
+use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
+use rmq::i18n::chinese;
 use rmq::output::report::Tongue;
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use crate::request;

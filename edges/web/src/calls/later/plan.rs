@@ -2,11 +2,11 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
-use rmq::documents;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
+use rmq::k8s::documents;
 use rmq::output::assessment;
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use rmq::values::Input;
 use serde::Deserialize;
 

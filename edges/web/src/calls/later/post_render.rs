@@ -2,12 +2,12 @@
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
 use rmq::output::report;
 use rmq::output::results;
-use rmq::passes::Config;
 use rmq::pipeline::{self, PostRendered};
-use rmq::settings::Language;
-use rmq::source::Sources;
+use rmq::post_render::Config;
 use serde::{Deserialize, Serialize};
 
 use crate::request::Text;

@@ -3,9 +3,9 @@
 use rmq::clients::connectivity::Answer;
 use rmq::cluster::reach::Position;
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
 use rmq::output::reach;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use crate::request::Cluster;

@@ -1,10 +1,10 @@
 //! Why an object is as it is.
 
 use rmq::diagnostic::Report;
+use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
-use rmq::reasons;
 use rmq::render::Rendered;
-use rmq::source::Sources;
+use rmq::render::rationale;
 use serde::{Deserialize, Serialize};
 
 use crate::answer::Range;
@@ -31,15 +31,15 @@ struct Found {
     #[serde(flatten)]
     range: Range,
     #[serde(flatten)]
-    reason: &'static reasons::Reason,
+    reason: &'static rationale::Reason,
 }
 
 pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     let of = |object: &Rendered| {
         let units = Units::of(&object.text);
-        let found = |found: reasons::Found| Found { range: units.range(&found.range), reason: found.reason };
-        reasons::of(object).into_iter().map(found).collect()
+        let found = |found: rationale::Found| Found { range: units.range(&found.range), reason: found.reason };
+        rationale::of(object).into_iter().map(found).collect()
     };
     let manifests = pipeline::render(sources, &inputs, &release, &[request.object]);
     manifests.map(|manifests| Response { reasons: manifests.objects.first().map(of).unwrap_or_default() })

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use rmq::analysis::lint;
+use rmq::analysis::survival::Setup;
 use rmq::cluster::RequestedRelease;
-use rmq::cluster::survival::Setup;
 use rmq::diagnostic::Report;
-use rmq::lint;
-use rmq::map::{self, Look, Picture, Width};
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
+use rmq::output::diagram::{self, Look, Picture, Width};
 use rmq::pipeline;
-use rmq::settings::Language;
-use rmq::source::Sources;
 use rmq::values::Input;
 use serde::Deserialize;
 
@@ -66,7 +66,7 @@ pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response
         ));
     }
     match Picture::of_config(sources.text(*file), &lint::known(sources, &files, &linted.findings)) {
-        Some(picture) => Report::done(Response::from(map::svg(&picture, look))),
+        Some(picture) => Report::done(Response::from(diagram::svg(&picture, look))),
         None => Report::failed(diagnostics),
     }
 }

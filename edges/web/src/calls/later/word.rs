@@ -1,7 +1,7 @@
 //! Words of the command line that stand for an entry of a table of the library.
 
 use rmq::clients::code::{self, Language};
-use rmq::coredns::distribution::Distribution;
+use rmq::clients::coredns::distribution::Distribution;
 use serde::de::{Deserialize, Deserializer, Error};
 
 /// What a word stands for.

@@ -1,8 +1,8 @@
 //! One value, changed where it stands.
 
 use rmq::diagnostic::Report;
-use rmq::editor;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::values::editor;
 use rmq::yaml::{Entry, Mapping, Node, Value};
 use serde::{Deserialize, Deserializer, Serialize};
 

@@ -1,8 +1,8 @@
 //! What a text of values gives.
 
 use rmq::diagnostic::Report;
-use rmq::editor;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::values::editor;
 use rmq::yaml::{Node, Value};
 use serde::{Deserialize, Serialize};
 

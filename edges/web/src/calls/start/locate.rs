@@ -1,8 +1,8 @@
 //! Where a value stands.
 
 use rmq::diagnostic::Report;
-use rmq::editor;
-use rmq::source::Sources;
+use rmq::diagnostic::source::Sources;
+use rmq::values::editor;
 use serde::{Deserialize, Serialize};
 
 use super::{Step, path};

@@ -1,10 +1,10 @@
 //! `rmq render`.
 
+use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Diagnostics, Report};
 use rmq::output::manifest;
 use rmq::pipeline::{self, Manifests};
 use rmq::render::{Component, Rendered};
-use rmq::source::Sources;
 use serde::{Deserialize, Serialize};
 
 use crate::answer::Range;

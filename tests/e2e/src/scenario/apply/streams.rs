@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use crate::process::output;
 use crate::world::World;
 
-const STREAMS: &str = "tests/streams";
+const STREAMS: &str = "tests/data/streams";
 
 /// Kinds of operators, which no API server knows without their definitions.
 const OF_OPERATORS: &str = "apiVersion: rocketmq.apache.org/";

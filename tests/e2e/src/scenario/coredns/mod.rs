@@ -99,9 +99,9 @@ impl<'a> Lab<'a> {
         manifest::print(&self.world.tools, &words, stdin)
     }
 
-    /// Returns a Corefile of tests/coredns/stock.
+    /// Returns a Corefile of tests/data/coredns/stock.
     fn stock(&self, name: &str) -> Result<String> {
-        let path = self.world.tools.project.join(format!("tests/coredns/stock/{name}.corefile"));
+        let path = self.world.tools.project.join(format!("tests/data/coredns/stock/{name}.corefile"));
         std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))
     }
 }

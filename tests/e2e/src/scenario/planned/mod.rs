@@ -26,13 +26,13 @@ use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "planned",
-    about: "rmq plan predicts the rejections and restarts of tests/plan/changes.txt, and no change for live examples",
+    about: "rmq plan predicts the rejections and restarts of tests/data/plan/changes.txt, and no change for live examples",
     extent: Extent::All,
     tools: &[],
     run,
 };
 
-const CHANGES: &str = "tests/plan/changes.txt";
+const CHANGES: &str = "tests/data/plan/changes.txt";
 
 /// How long controllers may take to look at an object.
 const SEEN: Duration = Duration::from_secs(30);

@@ -1,0 +1,202 @@
+//! Builds [`Access`] from manifests, and records what had to be assumed.
+
+use super::endpoints::Endpoints;
+use super::route::Kind;
+use super::server::Server;
+use super::topology::Topology;
+use crate::analysis::discovery::{Image, is_rendered};
+use crate::clients::connectivity::Assumptions;
+use crate::cluster::model::Road;
+use crate::cluster::reach::{Access, Endpoint, Tls};
+use crate::cluster::{Advertised, External, Fact, Listener, Release, Role, naming};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::k8s::PortRange;
+use crate::k8s::documents::{self, Object};
+use crate::rocketmq::Version;
+use crate::values::{DnsStrategy, Exposure, LoadBalancer, Pairs, TrafficPolicy};
+use crate::yaml::{FieldPath, Node};
+
+/// Returns `None` without a broker. `namespace` applies to objects that name none.
+pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<(Access, Assumptions)> {
+    let found = topology.found;
+    let workload = found.parts.iter().filter(|part| part.role == Role::Broker).find_map(|part| found.workload(part))?;
+    let mut assumptions = Assumptions::default();
+    let (named, domain) = dns_suffix(topology);
+    let namespace = workload.identity.namespace.as_deref().or(namespace).or(named.as_deref()).unwrap_or_else(|| {
+        let message = "assuming the namespace `default`: these manifests do not name one";
+        assumptions.dns.push(assumption(message.into()).help("pass the namespace with `-n`"));
+        "default"
+    });
+    let cluster_domain = domain.unwrap_or_else(|| {
+        let message = "assuming the cluster domain `cluster.local`: these manifests do not show it";
+        assumptions
+            .dns
+            .push(assumption(message.into()).help("if your cluster uses another domain, edit the addresses"));
+        "cluster.local".to_owned()
+    });
+    let builder = Endpoints { topology, namespace, cluster_domain: &cluster_domain };
+    let (endpoints, services) = (builder.servers(), builder.services());
+    let instance = workload.labels.get("app.kubernetes.io/instance");
+    let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered));
+    let name = instance.unwrap_or(&workload.identity.name).clone();
+    let rendered: Vec<Object<'_>> =
+        topology.trees.iter().flat_map(documents::objects).filter(|object| is_rendered(object.node)).collect();
+    let cluster_name = topology.with_role(Role::Broker).find_map(|broker| broker.setting("brokerClusterName"));
+    let has_assigned_port =
+        |server| topology.external(server, Listener::Main).is_some_and(|route| route.port.is_none());
+    let access = Access {
+        road: Road::Manifests,
+        cluster_name: cluster_name.unwrap_or_else(|| "DefaultCluster".to_owned()),
+        // Manifests do not show how names are made to resolve, or the addresses of nodes.
+        dns_strategy: fact("dns.strategy", DnsStrategy::Hosts),
+        nodes: fact("nodes", Vec::new()),
+        external: external(topology, &endpoints),
+        has_chosen_ports: topology.with_role(Role::NameServer).any(has_assigned_port),
+        has_toolbox: rendered.iter().any(|object| object.identity.name == naming::toolbox(&name)),
+        has_accounts: requires_credentials(topology, &mut assumptions.security),
+        tls: tls(topology, &mut assumptions.security),
+        topic: rendered.iter().find_map(first_topic),
+        release: Release { name, namespace: namespace.to_owned() },
+        cluster_domain,
+        endpoints,
+        services,
+    };
+    Some((access, assumptions))
+}
+
+fn assumption(message: Sentence) -> Diagnostic {
+    Diagnostic::warning(code::OUTCOME_UNKNOWN, message)
+}
+
+fn fact<T>(field: &str, value: T) -> Fact<T> {
+    Fact { value, field: field.to_owned(), location: None, section: None }
+}
+
+/// Returns the namespace and the cluster domain in the `.svc` names that servers are configured with.
+fn dns_suffix(topology: &Topology<'_>) -> (Option<String>, Option<String>) {
+    let (mut namespace, mut domain) = (None, None);
+    for server in &topology.servers {
+        let keys = ["brokerIP1", "brokerIP2", "controllerAddr", "dLegerPeers"];
+        for list in keys.into_iter().filter_map(|key| server.setting(key)).chain(server.name_server_list()) {
+            let host = list.split([';', ':']).next().filter(|host| super::route::is_host(host));
+            let Some((before, after)) = host.and_then(|host| host.split_once(".svc")) else { continue };
+            namespace = namespace.or_else(|| Some(before.rsplit_once('.')?.1.to_owned()));
+            let suffix = after.strip_prefix('.').map(|suffix| suffix.trim_end_matches('.'));
+            domain = domain.or_else(|| suffix.filter(|suffix| !suffix.is_empty()).map(str::to_owned));
+        }
+        if domain.is_some() {
+            break;
+        }
+    }
+    (namespace, domain)
+}
+
+fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
+    let brokers = || endpoints.iter().filter(|endpoint| endpoint.role == Role::Broker);
+    let may_be_exposed = |broker: &Server<'_>| {
+        let has_host_port = broker.part.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
+        has_host_port || broker.workload.is_on_host_network || broker.services.iter().any(|one| one.door().is_some())
+    };
+    let is_exposed = |broker: &Server<'_>| {
+        if broker.is_config_known {
+            topology.external(broker, Listener::Main).is_some_and(|route| route.port.is_some())
+        } else {
+            broker.ordinal > 0 || may_be_exposed(broker)
+        }
+    };
+    // Other charts often expose only their masters.
+    let is_optional = |broker: &Server<'_>| broker.is_slave() && !broker.is_elected() && !topology.is_rendered(broker);
+    let required = || topology.with_role(Role::Broker).filter(|broker| !is_optional(broker));
+    let first = required().next().or_else(|| topology.with_role(Role::Broker).next());
+    let is_exposed = first.is_some_and(is_exposed) && required().all(is_exposed);
+    let route = first.and_then(|broker| topology.external(broker, Listener::Main));
+    let exposure = match route.map(|route| route.kind) {
+        _ if !is_exposed => Exposure::Inside,
+        _ if first.is_some_and(|broker| broker.workload.is_on_host_network) => Exposure::HostNetwork,
+        Some(Kind::LoadBalancer | Kind::ExternalIp) => Exposure::LoadBalancer,
+        Some(Kind::Host | Kind::NodePort) | None => Exposure::NodePort,
+    };
+    let name = brokers().find_map(|broker| broker.outside.as_ref()?.name.as_ref()).filter(|_| is_exposed);
+    let advertise = match name {
+        Some(_) => Advertised::Name,
+        None if is_exposed => Advertised::Address,
+        None => Advertised::Service,
+    };
+    let service = route.filter(|route| route.kind == Kind::LoadBalancer).and_then(|route| route.service);
+    let is_local = service.is_some_and(|service| topology.is_local(service, "externalTrafficPolicy"));
+    let class = service.and_then(|service| topology.spec(service, "loadBalancerClass")?.as_word());
+    External {
+        exposure: fact("external.type", exposure),
+        advertise: fact("external.advertise", advertise),
+        domain: fact("external.domain", name.and_then(|name| name.split_once('.')).map_or("", |it| it.1).to_owned()),
+        // The default of kube-apiserver. No answer about manifests depends on it.
+        node_port_range: fact("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
+        load_balancer: LoadBalancer {
+            // The addresses are in the endpoints.
+            addresses: Pairs::new(),
+            class: class.unwrap_or_default(),
+            source_ranges: service.map(|service| topology.source_ranges(service)).unwrap_or_default(),
+            traffic_policy: if is_local { TrafficPolicy::Local } else { TrafficPolicy::Cluster },
+            annotations: Pairs::new(),
+        },
+    }
+}
+
+fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> bool {
+    let servers = || topology.with_role(Role::Broker).chain(topology.with_role(Role::Proxy));
+    let has_acl = |server: &Server<'_>| {
+        let reads_file = server.part.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
+        let key = if server.role() == Role::Proxy { "enableACL" } else { "aclEnable" };
+        server.is_enabled("authenticationEnabled") || (reads_file && server.is_enabled(key))
+    };
+    let is_required = servers().any(has_acl);
+    if let Some(server) = servers().find(|server| !is_required && !server.has_readable_config()) {
+        let message = say!("assuming that ACL is off: the config file of {} is unknown", server.workload.identity);
+        let help = "if ACL is on, add credentials to the program";
+        assumptions.push(assumption(message).at(server.workload.location).help(help));
+    }
+    is_required
+}
+
+/// RocketMQ's default mode is `permissive`, with a self-signed certificate that clients cannot verify.
+fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
+    let is_dialled = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
+    // All Pods of a workload have the same JVM options.
+    let servers = || topology.servers.iter().filter(|server| server.ordinal == 0).filter(is_dialled);
+    let mode = |server: &Server<'_>| server.property("tls.server.mode=").map(|mode| mode.to_ascii_lowercase());
+    if servers().any(|server| mode(server).as_deref() == Some("enforcing")) {
+        return Tls::Required;
+    }
+    let has_hidden_options = |server: &&Server<'_>| {
+        let is_hidden = server.environment().is_none_or(|environment| {
+            let mut options = environment.variables.iter().filter(|variable| variable.name.contains("JAVA_"));
+            environment.has_more || options.any(|variable| variable.value.is_none())
+        });
+        mode(server).map_or(is_hidden, |mode| super::server::has_placeholder(&mode))
+    };
+    if let Some(server) = servers().find(has_hidden_options) {
+        let identity = &server.workload.identity;
+        let message = say!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
+        let help = "if `tls.server.mode` is `enforcing`, enable TLS in the program";
+        assumptions.push(assumption(message).at(server.workload.location).help(help));
+    }
+    let has_certificate = |server: &Server<'_>| {
+        let is_configured =
+            ["tls.server.certPath=", "tls.config.file="].iter().any(|key| server.property(key).is_some());
+        is_configured && mode(server).as_deref() != Some("disabled")
+    };
+    if servers().next().is_some() && servers().all(has_certificate) { Tls::Offered } else { Tls::Nowhere }
+}
+
+/// Returns the first topic for normal messages in the arguments of the topics Job: `topic NAME QUEUES TYPE`.
+fn first_topic(object: &Object<'_>) -> Option<String> {
+    let pod =
+        object.node.at(&FieldPath::from(["spec", "template", "spec"])).filter(|_| object.identity.kind == "Job")?;
+    let arguments = pod.items("containers").iter().flat_map(|container| container.items("args"));
+    arguments.filter_map(Node::as_str).find_map(|argument| {
+        let mut words = argument.strip_prefix("topic ")?.split(' ');
+        let is_valid = |name: &&str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"%|_-".contains(&byte));
+        let name = words.next().filter(is_valid)?;
+        matches!(words.nth(1), None | Some("NORMAL" | "-")).then(|| name.to_owned())
+    })
+}

@@ -1,0 +1,45 @@
+//! The ports for clients that NetworkPolicies close to every client, wherever it runs.
+
+use super::policy::{Decision, Peer, Pod, Policies};
+use super::server::Server;
+use super::topology::Topology;
+use crate::analysis::discovery::Program;
+use crate::cluster::{Listener, Role};
+use crate::k8s::documents::Identity;
+
+/// A port that no ingress rule opens.
+pub(crate) struct ClosedPort {
+    pub(crate) role: Role,
+    pub(crate) port: u16,
+    /// A policy that isolates the Pod.
+    pub(crate) policy: Identity,
+}
+
+pub(super) fn all(topology: &Topology<'_>, policies: &Policies) -> Vec<ClosedPort> {
+    topology.servers.iter().filter_map(|server| of_server(topology, policies, server)).flatten().collect()
+}
+
+/// Returns the ports of a server if all of them are closed: a proxy needs only one of its two protocols.
+fn of_server(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
+    let mut parts = topology.found.parts_of(server.workload);
+    let has_proxy =
+        parts.any(|part| part.role == Role::Proxy || part.program().is_some_and(Program::is_broker_with_proxy));
+    let listeners: &[Listener] = match server.role() {
+        Role::Proxy => &[Listener::Main, Listener::Grpc],
+        // Clients can use a proxy in the same Pod instead.
+        Role::NameServer | Role::Broker if !has_proxy => &[Listener::Main],
+        _ => return None,
+    };
+    let pod = Pod::new(server);
+    let closed = |listener: &Listener| {
+        let port = server.port(*listener)?;
+        let peers = [Peer::SameNamespace, Peer::OtherNamespace, Peer::External];
+        let [Decision::Denied(policy), Decision::Denied(_), Decision::Denied(_)] =
+            peers.map(|peer| policies.ingress(&pod, peer, Some(port)))
+        else {
+            return None;
+        };
+        Some(ClosedPort { role: server.role(), port, policy: policy.clone() })
+    };
+    listeners.iter().map(closed).collect()
+}

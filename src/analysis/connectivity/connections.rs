@@ -1,0 +1,258 @@
+//! The connections that RocketMQ's components need among themselves, and which of them NetworkPolicies deny.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+
+use super::policy::{DNS_PORT, Decision, Peer, Pod, Policies};
+use super::route::AdvertisedHost;
+use super::server::Server;
+use super::topology::{FAN_OUT, Resolution, Topology};
+use crate::analysis::discovery::Place;
+use crate::cluster::{Listener, Role};
+use crate::k8s::documents::Identity;
+use crate::rocketmq::ports;
+
+/// A connection between two components that NetworkPolicies deny, or may deny.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct BlockedConnection {
+    /// The workload that connects.
+    pub(crate) from: Identity,
+    pub(crate) from_role: Role,
+    /// The workload that listens.
+    pub(crate) to: Identity,
+    /// `Controller` also for a controller that is embedded in a name server.
+    pub(crate) to_role: Role,
+    /// The container port, or 53 if the DNS query for the destination is denied.
+    pub(crate) port: u16,
+    /// A policy that isolates one of the two Pods.
+    pub(crate) policy: Identity,
+    /// False if the decision depends on something that the input does not contain.
+    pub(crate) is_certain: bool,
+}
+
+/// A connection that one server needs.
+struct Link {
+    to: usize,
+    role: Role,
+    /// The container port, if it is known.
+    port: Option<u16>,
+    is_by_name: bool,
+    /// True if it goes through a node port or a load balancer, which can translate its addresses.
+    is_translated: bool,
+    /// False if the destination was inferred from the namespace, because the configuration does not name it.
+    is_certain: bool,
+}
+
+/// Indexes of servers that other servers connect to.
+#[derive(Default)]
+struct Directory<'a> {
+    name_servers: BTreeMap<Option<&'a str>, Vec<usize>>,
+    /// Brokers by the name server workload that they register with.
+    registered: BTreeMap<&'a Place, BTreeSet<usize>>,
+    groups: BTreeMap<String, Vec<usize>>,
+}
+
+/// Returns the denied connections, one for each pair of workloads and port.
+pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<BlockedConnection> {
+    if policies.is_empty() {
+        return Vec::new();
+    }
+    let directory = Directory::new(topology);
+    let pods: Vec<Pod<'_>> = topology.servers.iter().map(Pod::new).collect();
+    let (mut blocked, mut seen) = (Vec::new(), BTreeSet::new());
+    for (from, source) in topology.servers.iter().zip(&pods) {
+        let dns = policies.dns(source);
+        for link in directory.links(topology, from) {
+            let Some((to, destination)) = topology.servers.get(link.to).zip(pods.get(link.to)) else { continue };
+            // Policies do not apply inside a Pod.
+            if from.part.workload == to.part.workload && from.ordinal == to.ordinal {
+                continue;
+            }
+            let default = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
+            let direct = (decide(policies, source, destination, &link), link.port.unwrap_or(default));
+            for (decision, port) in [direct].into_iter().chain(link.is_by_name.then(|| (dns.clone(), DNS_PORT))) {
+                let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
+                let key = (from.part.workload, from.role(), to.part.workload, link.role, port, is_certain);
+                let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
+                blocked.push(BlockedConnection {
+                    from: from.workload.identity.clone(),
+                    from_role: from.role(),
+                    to: to.workload.identity.clone(),
+                    to_role: link.role,
+                    port,
+                    policy: policy.clone(),
+                    is_certain,
+                });
+            }
+        }
+    }
+    blocked
+}
+
+/// Returns the pairs of workloads that belong to one cluster, because a server of the first connects to the second.
+pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
+    let (directory, mut pairs) = (Directory::new(topology), Vec::new());
+    // One dashboard or exporter can serve several clusters.
+    for from in topology.servers.iter().filter(|server| !matches!(server.role(), Role::Console | Role::Exporter)) {
+        let links = directory.links(topology, from);
+        let targets = links.iter().filter_map(|link| topology.servers.get(link.to));
+        pairs.extend(targets.map(|to| [from.part.workload, to.part.workload]));
+    }
+    pairs
+}
+
+/// Returns the workloads with the role `from` that are denied every server with the role `to`, each with a policy.
+///
+/// The key is [`Identity::key`].
+pub(super) fn cut_off<'b>(
+    topology: &Topology<'_>,
+    blocked: &'b [BlockedConnection],
+    from: Role,
+    to: Role,
+) -> BTreeMap<String, &'b Identity> {
+    let mut targets = BTreeSet::new();
+    targets.extend(topology.with_role(to).map(|server| {
+        let default = if to == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
+        format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
+    }));
+    let (mut counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
+    for one in blocked.iter().filter(|one| one.is_certain && (one.from_role, one.to_role) == (from, to)) {
+        let count = counts.entry(one.from.key()).or_default();
+        *count += usize::from(targets.contains(&format!("{} {}", one.to.key(), one.port)));
+        if *count == targets.len() || (one.port == DNS_PORT && to == Role::NameServer) {
+            cut_off.insert(one.from.key(), &one.policy);
+        }
+    }
+    cut_off
+}
+
+fn decide<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &Link) -> Decision<'p> {
+    let (egress, ingress) =
+        (policies.egress(from, Peer::Pod(to), link.port), policies.ingress(to, Peer::Pod(from), link.port));
+    if !link.is_translated {
+        return egress.and(ingress);
+    }
+    let egress = egress.either(&policies.egress(from, Peer::Address, link.port));
+    egress.and(ingress.either(&policies.ingress(to, Peer::Address, link.port)))
+}
+
+impl<'a> Directory<'a> {
+    fn new(topology: &Topology<'a>) -> Self {
+        let mut directory = Self::default();
+        let with_role = |role| topology.servers.iter().enumerate().filter(move |(_, server)| server.role() == role);
+        for (index, server) in with_role(Role::NameServer) {
+            directory.name_servers.entry(server.namespace()).or_default().push(index);
+        }
+        for (index, broker) in with_role(Role::Broker) {
+            for link in directory.name_server_links(topology, broker) {
+                let Some(name_server) = topology.servers.get(link.to) else { continue };
+                directory.registered.entry(&name_server.workload.place).or_default().insert(index);
+            }
+            if let Some(group) = group_key(broker) {
+                directory.groups.entry(group).or_default().push(index);
+            }
+        }
+        directory
+    }
+
+    fn links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+        let peers = |key: &str, role| {
+            let list = from.setting(key).unwrap_or_default();
+            // A Raft peer is `ID-HOST:PORT`.
+            let addresses = list.split(';').filter_map(|peer| Some(peer.split_once('-')?.1));
+            resolved(topology, from, addresses, role)
+        };
+        match from.role() {
+            Role::Broker => {
+                let mut links = self.name_server_links(topology, from);
+                if let Some(list) = from.setting("controllerAddr").filter(|_| from.is_enabled("enableControllerMode")) {
+                    links.extend(resolved(topology, from, list.split(';'), Role::Controller));
+                }
+                if from.is_enabled("enableDLegerCommitLog") {
+                    links.extend(peers("dLegerPeers", Role::Broker));
+                }
+                links.extend(self.replication_links(topology, from));
+                links
+            }
+            Role::NameServer if !from.is_enabled("enableControllerInNamesrv") => Vec::new(),
+            Role::NameServer | Role::Controller => peers("controllerDLegerPeers", Role::Controller),
+            Role::Proxy | Role::Console | Role::Exporter => {
+                let mut links = self.name_server_links(topology, from);
+                let first = links.first().and_then(|link| Some((topology.servers.get(link.to)?, link.is_certain)));
+                let Some((name_server, is_certain)) = first else { return links };
+                let brokers = self.registered.get(&name_server.workload.place).into_iter().flatten();
+                let to_brokers = brokers.take(8 * FAN_OUT).filter_map(|to| advertised(topology, *to, Listener::Main));
+                links.extend(to_brokers.map(|link| Link { is_certain, ..link }));
+                links
+            }
+            Role::Toolbox | Role::SmokeTest | Role::Topics => Vec::new(),
+        }
+    }
+
+    fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+        let list = from.name_server_list().unwrap_or_default();
+        let links = resolved(topology, from, list.split(';'), Role::NameServer);
+        if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
+            return links;
+        }
+        let near = self.name_servers.get(&from.namespace()).or_else(|| self.name_servers.get(&None));
+        let link = |to: &usize| {
+            let port = topology.servers.get(*to)?.port(Listener::Main);
+            let role = Role::NameServer;
+            Some(Link { to: *to, role, port, is_by_name: true, is_translated: false, is_certain: false })
+        };
+        near.into_iter().flatten().take(FAN_OUT).filter_map(link).collect()
+    }
+
+    /// A slave replicates messages from its master's HA port, and topics from its VIP port.
+    fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<Link> {
+        let is_elected = from.is_elected();
+        let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.groups.get(&key));
+        let mut links = Vec::new();
+        for to in group.into_iter().flatten().take(FAN_OUT).copied() {
+            let Some(master) = topology.servers.get(to).filter(|one| is_elected || !one.is_slave()) else { continue };
+            let is_by_name = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
+            let port = master.port(Listener::Replication);
+            if port.is_some() || !master.is_config_known {
+                links.push(Link { to, role: Role::Broker, port, is_by_name, is_translated: false, is_certain: true });
+            }
+            links.extend(advertised(topology, to, Listener::Vip));
+        }
+        links
+    }
+}
+
+fn group_key(broker: &Server<'_>) -> Option<String> {
+    Some(format!(
+        "{:?} {:?} {}",
+        broker.namespace(),
+        broker.setting("brokerClusterName"),
+        broker.setting("brokerName")?
+    ))
+}
+
+fn resolved<'a, 't>(
+    topology: &Topology<'a>,
+    from: &Server<'a>,
+    addresses: impl Iterator<Item = &'t str>,
+    role: Role,
+) -> Vec<Link> {
+    let servers = addresses.take(FAN_OUT).flat_map(|address| match topology.resolve(from, address) {
+        Resolution::Servers(servers) => servers,
+        Resolution::Nowhere | Resolution::Unknown => Vec::new(),
+    });
+    let link =
+        |(to, port)| Link { to, role, port: Some(port), is_by_name: true, is_translated: false, is_certain: true };
+    servers.take(FAN_OUT).map(link).collect()
+}
+
+/// Returns the link to a broker at the address that it registers.
+fn advertised(topology: &Topology<'_>, to: usize, listener: Listener) -> Option<Link> {
+    let broker = topology.servers.get(to)?;
+    let (is_by_name, is_translated) = match topology.advertised(broker) {
+        AdvertisedHost::Unknown | AdvertisedHost::PodIp => (false, false),
+        AdvertisedHost::Cluster(..) => (true, false),
+        AdvertisedHost::External(host) => (host.parse::<IpAddr>().is_err(), true),
+    };
+    Some(Link { to, role: Role::Broker, port: broker.port(listener), is_by_name, is_translated, is_certain: true })
+}

@@ -1,0 +1,203 @@
+//! The [`Endpoint`]s of the servers in manifests.
+
+use std::collections::BTreeSet;
+
+use super::route::{AdvertisedHost, Exposed, Kind, is_host};
+use super::server::Server;
+use super::topology::Topology;
+use crate::analysis::discovery::Service;
+use crate::cluster::reach::{Endpoint, Outside};
+use crate::cluster::{Listener, Role, naming};
+use crate::rocketmq::ports;
+use crate::yaml::Node;
+
+pub(super) struct Endpoints<'t, 'a> {
+    pub(super) topology: &'t Topology<'a>,
+    /// The namespace of objects that name none.
+    pub(super) namespace: &'t str,
+    pub(super) cluster_domain: &'t str,
+}
+
+impl<'a> Endpoints<'_, 'a> {
+    /// Returns the name servers, then the brokers whose addresses are known.
+    pub(super) fn servers(&self) -> Vec<Endpoint> {
+        let brokers = self.topology.with_role(Role::Broker).filter(|broker| broker.is_config_known);
+        let brokers: Vec<Endpoint> = brokers.filter_map(|broker| self.endpoint(broker, Listener::Main)).collect();
+        let mut name_servers = self.all(Role::NameServer, &[Listener::Main]);
+        if self.topology.with_role(Role::NameServer).all(|server| self.topology.is_rendered(server)) {
+            complete_name_servers(&mut name_servers, &brokers);
+        }
+        [name_servers, brokers].concat()
+    }
+
+    /// Returns the controllers, proxies, console and metrics.
+    pub(super) fn services(&self) -> Vec<Endpoint> {
+        let all = [
+            self.all(Role::Controller, &[Listener::Controller]),
+            self.all(Role::Proxy, &[Listener::Grpc, Listener::Main]),
+            self.all(Role::Console, &[Listener::Main]),
+            self.all(Role::Exporter, &[Listener::Main]),
+            self.broker_metrics(),
+        ];
+        all.concat()
+    }
+
+    fn all(&self, role: Role, listeners: &[Listener]) -> Vec<Endpoint> {
+        let servers = self.topology.with_role(role);
+        servers.flat_map(|server| listeners.iter().filter_map(|listener| self.endpoint(server, *listener))).collect()
+    }
+
+    fn fqdn(&self, server: &Server<'a>, host: &str) -> String {
+        naming::service_fqdn(host, server.namespace().unwrap_or(self.namespace), self.cluster_domain)
+    }
+
+    fn endpoint(&self, server: &Server<'a>, listener: Listener) -> Option<Endpoint> {
+        let (role, port) = (server.role(), server.port(listener)?);
+        let (host, service_port) = self.internal_address(server, port);
+        let pod = server.pod_name().unwrap_or_else(|| host.clone());
+        let route = self.topology.external(server, listener);
+        let service = route.and_then(|route| route.service).map(|service| &service.identity.name);
+        let is_inner = |(other, _): &&(Listener, u16)| {
+            *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_single_replica(server)
+        };
+        let mut inner: Vec<_> =
+            server.ports().iter().filter(is_inner).map(|(one, port)| (*one, u32::from(*port))).collect();
+        // `Endpoint::is_grpc` needs the protocol of a proxy port if the number does not imply it.
+        if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
+            inner.push((listener, u32::from(service_port)));
+        }
+        let ingress = || self.ingress(server).filter(|_| role == Role::Console);
+        Some(Endpoint {
+            role,
+            service: service.unwrap_or(&pod).clone(),
+            fqdn: self.fqdn(server, &host),
+            port: u32::from(service_port),
+            inner,
+            outside: ingress().or_else(|| self.outside(server, listener, &route?)),
+            pod,
+        })
+    }
+
+    /// Returns true for a broker that `rmq` has rendered without replicas: nothing connects to its internal ports.
+    fn is_single_replica(&self, server: &Server<'a>) -> bool {
+        server.workload.labels.get("rmq.dev/mode").is_some_and(|mode| mode == "standalone")
+            && self.topology.is_rendered(server)
+    }
+
+    /// Returns the DNS name below the namespace, and the port.
+    fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
+        let (workload, route) = (server.workload, self.topology.internal(server, port));
+        let name = |service: &Service| service.identity.name.clone();
+        if server.role() == Role::Broker
+            && let AdvertisedHost::Cluster(host, advertised) = self.topology.advertised(server)
+            && let Some(service) = advertised.service.filter(|_| host.contains('.') && advertised.pod.is_none())
+        {
+            return (name(service), port);
+        }
+        let governing = workload.service_name.as_deref().unwrap_or(&workload.identity.name);
+        match (route, server.pod_name()) {
+            (Some(route), _) if !route.is_pod_name && server.role() != Role::Broker => {
+                (name(route.service), route.port)
+            }
+            (_, Some(pod)) => (format!("{pod}.{governing}"), port),
+            (Some(route), None) => (name(route.service), port),
+            (None, None) => (server.services.first().map_or_else(|| governing.to_owned(), |one| name(one)), port),
+        }
+    }
+
+    fn outside(&self, server: &Server<'a>, listener: Listener, route: &Exposed<'a>) -> Option<Outside> {
+        let is_node = matches!(route.kind, Kind::Host | Kind::NodePort);
+        let (ip, dns_name) = (self.topology.assigned_ip(route), self.topology.assigned_name(route));
+        let assigned = || {
+            let placeholder = if is_node { Outside::NODE } else { Outside::LOAD_BALANCER };
+            ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
+        };
+        // Both ports of a proxy are at one address, unless a different Service exposes each.
+        let same_route = |other: Exposed<'a>| {
+            other.kind == route.kind && other.service.map(|one| &one.place) == route.service.map(|one| &one.place)
+        };
+        let is_advertised = match server.role() {
+            Role::Proxy if listener == Listener::Grpc => {
+                self.topology.external(server, Listener::Main).is_some_and(same_route)
+            }
+            role => matches!(role, Role::Broker | Role::Proxy),
+        };
+        // `rmq` advertises `POD.DOMAIN` for names that users must make resolve, unless ExternalDNS does it.
+        let is_pod_name = |host: &str| {
+            let is_own = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
+            is_own && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
+        };
+        let (name, address) = match self.topology.advertised(server) {
+            AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned()),
+            AdvertisedHost::External(host) if is_pod_name(&host) => (Some(host), assigned()),
+            AdvertisedHost::External(host) if is_advertised && is_host(&host) => (None, host),
+            _ => (None, assigned()),
+        };
+        let node = match server.role() {
+            Role::Broker if is_node => server.node(),
+            Role::Proxy if route.kind == Kind::NodePort && self.topology.is_rendered(server) => Some("any node"),
+            _ => None,
+        };
+        let owner = route.service.map_or(&server.workload.identity, |service| &service.identity);
+        Some(Outside {
+            name,
+            at: node.unwrap_or(&owner.name).to_owned(),
+            address,
+            port: u32::from(route.port?),
+            is_node,
+        })
+    }
+
+    /// Returns the host of the first rule of an Ingress that routes to a server.
+    fn ingress(&self, server: &Server<'a>) -> Option<Outside> {
+        let service = self.topology.found.ingress_to(server.workload)?;
+        let mut ingresses = self.topology.found.ingresses.iter().take(super::topology::FAN_OUT);
+        let ingress = ingresses.find(|ingress| ingress.services.first().is_some_and(|first| first == service))?;
+        let spec = self.topology.object(&ingress.place)?.get("spec")?;
+        let host = spec.items("rules").first()?.get("host").and_then(Node::as_str).filter(|host| is_host(host))?;
+        let port = if spec.items("tls").is_empty() { 80 } else { 443 };
+        Some(Outside { name: None, at: service.value.clone(), address: host.to_owned(), port, is_node: false })
+    }
+
+    /// Returns the Services that target the metrics port of brokers.
+    fn broker_metrics(&self) -> Vec<Endpoint> {
+        let mut seen = BTreeSet::new();
+        let endpoint = |broker: &Server<'a>| {
+            let port = broker.port(Listener::Metrics)?;
+            let mut services = broker.services.iter().filter(|service| !service.is_headless);
+            let (service, port) = services.find_map(|service| {
+                Some((service, self.topology.service_ports(service, broker, port).first()?.port))
+            })?;
+            let name = seen.insert(&service.place).then_some(&service.identity.name)?;
+            let (fqdn, port, inner) = (self.fqdn(broker, name), u32::from(port), Vec::new());
+            Some(Endpoint {
+                role: Role::Exporter,
+                pod: name.clone(),
+                service: name.clone(),
+                fqdn,
+                port,
+                inner,
+                outside: None,
+            })
+        };
+        self.topology.with_role(Role::Broker).filter_map(endpoint).collect()
+    }
+}
+
+/// Gives the name servers that `rmq` has rendered the node addresses and the domain that its brokers advertise.
+fn complete_name_servers(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
+    let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
+    let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));
+    let mut seen = BTreeSet::new();
+    let nodes = exposed.map(|(_, outside)| outside).filter(|outside| outside.is_node && !outside.is_placeholder());
+    let nodes: Vec<&Outside> = nodes.filter(|outside| seen.insert(&outside.address)).collect();
+    let mut nodes = nodes.iter().cycle();
+    for Endpoint { pod, outside, .. } in name_servers {
+        let Some(outside) = outside else { continue };
+        outside.name = suffix.map(|suffix| format!("{pod}{suffix}"));
+        if let Some(node) = nodes.next().filter(|_| outside.is_node) {
+            outside.at.clone_from(&node.at);
+            outside.address.clone_from(&node.address);
+        }
+    }
+}

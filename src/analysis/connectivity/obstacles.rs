@@ -1,0 +1,336 @@
+//! What in the manifests stops clients at a position, or may stop them.
+
+use std::net::IpAddr;
+
+use super::connections::{BlockedConnection, cut_off};
+use super::policy::{Decision, Peer, Pod, Policies};
+use super::reasons;
+use super::route::{AdvertisedHost, Exposed, Kind, is_host};
+use super::server::Server;
+use super::topology::{ClusterName, Topology};
+use crate::analysis::discovery::Service;
+use crate::clients::connectivity::{AllowedSource, Effect, Obstacle, Obstacles, Reason};
+use crate::cluster::reach::Position;
+use crate::cluster::{Listener, Role};
+use crate::k8s::documents::Identity;
+
+/// The result of a check: `None` if nothing stops clients.
+pub(super) type Check = Option<Obstacle>;
+
+/// How a connection gets to a Pod.
+enum Hop<'a> {
+    Direct,
+    /// By the name of a headless Service, which resolves to all its Pods.
+    Headless(&'a Service),
+    ClusterIp(&'a Service),
+    Exposed(Exposed<'a>),
+    /// The Pod is not exposed to this position, which `Access` reports.
+    Absent,
+}
+
+pub(super) struct Checks<'t, 'a> {
+    topology: &'t Topology<'a>,
+    policies: &'t Policies,
+    has_exposed_broker: bool,
+    /// What keeps brokers from serving any client.
+    cluster: Check,
+    /// What keeps proxies from reaching name servers and brokers.
+    behind_proxies: Check,
+}
+
+pub(super) fn blocks(reason: Reason, object: &Identity) -> Obstacle {
+    Obstacle { effect: Effect::Blocks, reason, objects: vec![object.to_string()] }
+}
+
+pub(super) fn unknown(reason: Reason, object: &Identity) -> Obstacle {
+    Obstacle { effect: Effect::Unknown, ..blocks(reason, object) }
+}
+
+/// Combines checks that must all pass.
+pub(super) fn all(checks: impl IntoIterator<Item = Check>) -> Check {
+    checks.into_iter().flatten().reduce(Obstacle::and)
+}
+
+/// Combines the checks of the Pods of one role. If only some Pods are unreachable, clients may still work.
+fn across(checks: impl Iterator<Item = Check>) -> Check {
+    let mut is_partial = false;
+    let worst =
+        all(checks.inspect(|check| is_partial |= check.as_ref().is_none_or(|one| one.effect != Effect::Blocks)))?;
+    Some(if is_partial && worst.effect == Effect::Blocks {
+        Obstacle { effect: Effect::BlocksSome, ..worst }
+    } else {
+        worst
+    })
+}
+
+impl<'t, 'a> Checks<'t, 'a> {
+    pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
+        let has_exposed_broker =
+            topology.with_role(Role::Broker).any(|one| topology.external(one, Listener::Main).is_some());
+        let mut checks = Self { topology, policies, has_exposed_broker, cluster: None, behind_proxies: None };
+        let denied = |roles: &[Role]| {
+            let own = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
+            all(own.map(|connection| Some(unknown(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))))
+        };
+        let registration = |role: Role| {
+            let cut_off = cut_off(topology, blocked, role, Role::NameServer);
+            across(topology.with_role(role).map(|server| {
+                let policy = cut_off.get(&server.workload.identity.key());
+                all([
+                    topology.registration(server),
+                    policy.map(|policy| blocks(reasons::POLICY_BEFORE_NAME_SERVERS, policy)),
+                ])
+            }))
+        };
+        let cluster = all([
+            topology.running(Role::Broker),
+            topology.running(Role::NameServer),
+            topology.running(Role::Controller).map(|one| Obstacle { effect: Effect::Unknown, ..one }),
+            registration(Role::Broker),
+            across(topology.with_role(Role::Broker).map(|broker| topology.election(broker))),
+            topology.shared_address(),
+            denied(&[Role::Broker, Role::NameServer, Role::Controller]),
+        ]);
+        let to_brokers = across(topology.with_role(Role::Broker).map(|broker| {
+            checks
+                .hop(broker, Listener::Main, Position::SameNamespace)
+                .map_or_else(Some, |hop| checks.service(broker, &hop, true))
+        }));
+        let without_brokers = cut_off(topology, blocked, Role::Proxy, Role::Broker);
+        let forwarding = across(topology.with_role(Role::Proxy).map(|proxy| {
+            Some(blocks(reasons::POLICY_BEFORE_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
+        }));
+        let behind_proxies = all([
+            topology.running(Role::Proxy),
+            registration(Role::Proxy),
+            forwarding,
+            to_brokers,
+            denied(&[Role::Proxy]),
+        ]);
+        (checks.cluster, checks.behind_proxies) = (cluster, behind_proxies);
+        checks
+    }
+
+    pub(super) fn at(&self, position: Position) -> Obstacles {
+        let to = |role: Role, listener| {
+            let servers = self.topology.with_role(role);
+            across(servers.map(|server| self.connection(server, listener, position)))
+        };
+        let mut brokers = self.topology.with_role(Role::Broker);
+        let no_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
+        let no_name_server = no_name_server.map(|broker| unknown(reasons::NO_NAME_SERVER, &broker.workload.identity));
+        let through_proxies =
+            |listener| all([to(Role::Proxy, listener), self.cluster.clone(), self.behind_proxies.clone()]);
+        Obstacles {
+            brokers: all([
+                to(Role::Broker, Listener::Main),
+                to(Role::NameServer, Listener::Main),
+                self.cluster.clone(),
+                no_name_server,
+            ]),
+            remoting: through_proxies(Listener::Main),
+            grpc: through_proxies(Listener::Grpc),
+        }
+    }
+
+    fn connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> Check {
+        let port = server.port(listener);
+        match self.hop(server, listener, position) {
+            Ok(Hop::Absent) => None,
+            Ok(hop) => {
+                all([self.service(server, &hop, position.is_in_cluster()), self.policy(server, port, &hop, position)])
+            }
+            // A policy that denies every route decides even if the route is unknown.
+            Err(obstacle) => {
+                let hop = Hop::Exposed(Exposed { kind: Kind::NodePort, service: None, port });
+                all([Some(obstacle), self.policy(server, port, &hop, position)])
+            }
+        }
+    }
+
+    fn hop(&self, server: &Server<'a>, listener: Listener, position: Position) -> Result<Hop<'a>, Obstacle> {
+        let identity = &server.workload.identity;
+        let is_broker = server.role() == Role::Broker;
+        let reason = if is_broker { reasons::UNKNOWN_ADDRESS } else { reasons::UNKNOWN_PORT };
+        let port = server.port(listener).ok_or_else(|| unknown(reason, identity))?;
+        let external = self.topology.external(server, listener);
+        if is_broker {
+            return self.broker_hop(server, port, external, position);
+        }
+        if !position.is_in_cluster() {
+            return Ok(external.map_or(Hop::Absent, Hop::Exposed));
+        }
+        match self.topology.internal(server, port) {
+            Some(route) if route.is_pod_name => Ok(Hop::Direct),
+            Some(route) if route.service.is_headless => Ok(Hop::Headless(route.service)),
+            Some(route) => Ok(Hop::ClusterIp(route.service)),
+            None => Err(match server.services.first() {
+                Some(service) => blocks(reasons::WRONG_TARGET_PORT, &service.identity),
+                None if self.topology.has_services() && external.is_none() => blocks(reasons::NO_SERVICE, identity),
+                None => unknown(reasons::NO_SERVICE, identity),
+            }),
+        }
+    }
+
+    fn broker_hop(
+        &self,
+        broker: &Server<'a>,
+        port: u16,
+        external: Option<Exposed<'a>>,
+        position: Position,
+    ) -> Result<Hop<'a>, Obstacle> {
+        let identity = &broker.workload.identity;
+        match (self.topology.advertised(broker), external) {
+            (AdvertisedHost::Unknown, _) => Err(unknown(reasons::UNKNOWN_ADDRESS, identity)),
+            (AdvertisedHost::External(host), _) if !is_routable(&host) => {
+                Err(blocks(reasons::INVALID_ADDRESS, identity))
+            }
+            (AdvertisedHost::PodIp, _) if position.is_in_cluster() => Ok(Hop::Direct),
+            (AdvertisedHost::Cluster(_, name), _)
+                if position == Position::SameNamespace || (position.is_in_cluster() && name.namespace.is_some()) =>
+            {
+                self.named_hop(broker, port, &name)
+            }
+            (_, Some(route)) => Ok(Hop::Exposed(route)),
+            (AdvertisedHost::Cluster(..), None) if position.is_in_cluster() => {
+                Err(blocks(reasons::SHORT_NAME, identity))
+            }
+            (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) if self.has_exposed_broker => {
+                Err(blocks(reasons::INTERNAL_ADDRESS, identity))
+            }
+            (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) => Ok(Hop::Absent),
+            (AdvertisedHost::External(host), None) => {
+                let has_ip = |service: &&&Service| {
+                    self.topology.spec(service, "clusterIP").and_then(|ip| ip.as_str()) == Some(&host)
+                };
+                if let Some(service) = broker.services.iter().find(has_ip) {
+                    let name = ClusterName { service: Some(service), pod: None, namespace: None };
+                    return if position.is_in_cluster() {
+                        self.named_hop(broker, port, &name)
+                    } else {
+                        Ok(Hop::Absent)
+                    };
+                }
+                Err(match broker.services.iter().find(|service| service.door().is_some()) {
+                    Some(service) => blocks(reasons::WRONG_EXTERNAL_PORT, &service.identity),
+                    None if position.is_in_cluster() => unknown(reasons::NOT_EXPOSED, identity),
+                    None => blocks(reasons::NOT_EXPOSED, identity),
+                })
+            }
+        }
+    }
+
+    /// Checks that the cluster DNS name which a broker registers leads to that broker.
+    fn named_hop(&self, broker: &Server<'a>, port: u16, name: &ClusterName<'a>) -> Result<Hop<'a>, Obstacle> {
+        let identity = &broker.workload.identity;
+        let Some(service) = name.service.filter(|service| !service.selector.is_empty()) else {
+            let is_missing = name.service.is_none() && self.topology.has_services();
+            return Err(if is_missing { blocks } else { unknown }(reasons::UNRESOLVED_NAME, identity));
+        };
+        let is_own_pod = name.pod.is_none()
+            || broker.pod_name().is_none()
+            || (name.pod == broker.pod_name()
+                && broker.workload.service_name.as_deref() == Some(&service.identity.name));
+        if !is_own_pod || !broker.services.iter().any(|own| own.place == service.place) {
+            return Err(blocks(reasons::UNRESOLVED_NAME, &service.identity));
+        }
+        if name.pod.is_some() && !service.is_headless {
+            return Err(unknown(reasons::NOT_HEADLESS, &service.identity));
+        }
+        if service.is_headless {
+            return Ok(if name.pod.is_some() { Hop::Direct } else { Hop::Headless(service) });
+        }
+        let has_port = self.topology.service_ports(service, broker, port).iter().any(|mapped| mapped.port == port);
+        if has_port { Ok(Hop::ClusterIp(service)) } else { Err(blocks(reasons::WRONG_TARGET_PORT, &service.identity)) }
+    }
+
+    /// Checks the traffic policies, source ranges and backends of the Service that a connection goes through.
+    fn service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> Check {
+        let is_everywhere = server.workload.identity.kind == "DaemonSet";
+        let (service, route) = match hop {
+            Hop::Headless(service) | Hop::ClusterIp(service) => (*service, None),
+            Hop::Exposed(route) => (route.service?, Some(route)),
+            Hop::Direct | Hop::Absent => return None,
+        };
+        let is_local = |policy| !is_everywhere && self.topology.is_local(service, policy);
+        let check = |is_affected: bool, reason| is_affected.then(|| unknown(reason, &service.identity));
+        let own = match route.map(|route| route.kind) {
+            None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_LOCAL),
+            // A pinned broker advertises its own node.
+            Some(Kind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
+            Some(Kind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_LOCAL),
+            Some(Kind::LoadBalancer) => self.source_ranges(service, is_in_cluster),
+            Some(Kind::Host | Kind::ExternalIp) => None,
+        };
+        let assigned = route.and_then(|route| self.topology.assigned_ip(route));
+        let is_elsewhere = matches!((self.topology.advertised(server), assigned), (AdvertisedHost::External(host), Some(ip))
+            if server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip);
+        all([
+            own,
+            check(is_elsewhere, reasons::OTHER_IP),
+            check(self.has_other_backends(server, service), reasons::OTHER_BACKENDS),
+        ])
+    }
+
+    fn source_ranges(&self, service: &Service, is_in_cluster: bool) -> Check {
+        let ranges = self.topology.source_ranges(service);
+        ranges.first()?;
+        if is_in_cluster {
+            return Some(unknown(reasons::SOURCE_RANGES_FOR_PODS, &service.identity));
+        }
+        let sources = ranges.into_iter().map(|cidr| AllowedSource::Cidr { cidr, except: Vec::new() }).collect();
+        Some(Obstacle { effect: Effect::OnlyFrom(sources), ..unknown(reasons::SOURCE_RANGES, &service.identity) })
+    }
+
+    /// Returns true if a Service also sends connections for a server to Pods that cannot replace it.
+    fn has_other_backends(&self, server: &Server<'a>, service: &'a Service) -> bool {
+        let ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
+        let port = ports.into_iter().next().filter(|_| !service.is_headless);
+        self.topology.backends(service).any(|other| {
+            let is_same_pod = other.part.workload == server.part.workload && other.ordinal == server.ordinal;
+            let has_same_role = self.topology.found.parts_of(other.workload).any(|part| part.role == server.role());
+            // A Pod without the named target port is not an endpoint.
+            let is_endpoint = port.is_none_or(|port| other.target_port(port).is_some());
+            !is_same_pod && is_endpoint && (server.role() == Role::Broker || !has_same_role)
+        })
+    }
+
+    fn policy(&self, server: &Server<'a>, port: Option<u16>, hop: &Hop<'a>, position: Position) -> Check {
+        if self.policies.is_empty() {
+            return None;
+        }
+        let pod = Pod::new(server);
+        let from = |peer| self.policies.ingress(&pod, peer, port);
+        let route = if let Hop::Exposed(route) = hop { Some(route) } else { None };
+        let client = if position == Position::SameNamespace { Peer::SameNamespace } else { Peer::OtherNamespace };
+        let keeps_source = |route: &Exposed<'_>| {
+            route.kind == Kind::Host
+                || route.service.is_some_and(|one| self.topology.is_local(one, "externalTrafficPolicy"))
+        };
+        let mut decision = match route {
+            None => from(client),
+            Some(_) if position.is_in_cluster() => from(client).either(&from(Peer::Address)),
+            Some(route) if keeps_source(route) => from(Peer::External),
+            Some(_) => from(Peer::Address),
+        };
+        if position == Position::SameNamespace {
+            decision = decision.and(self.policies.client_egress(&pod, port));
+        }
+        match decision {
+            Decision::Allowed => None,
+            Decision::Restricted(policy, sources) => {
+                Some(Obstacle { effect: Effect::OnlyFrom(sources), ..unknown(reasons::POLICY_RESTRICTS, policy) })
+            }
+            Decision::Unknown(policy) => Some(unknown(reasons::POLICY_MAY_DENY, policy)),
+            Decision::Denied(policy) => Some(blocks(reasons::POLICY_DENIES, policy)),
+        }
+    }
+}
+
+/// Returns false for a host at which no other machine can connect.
+fn is_routable(host: &str) -> bool {
+    match host.parse::<IpAddr>() {
+        Ok(address) => !address.is_loopback() && !address.is_unspecified(),
+        Err(_) => is_host(host) && host != "localhost" && !host.contains(':'),
+    }
+}

@@ -1,0 +1,338 @@
+//! Decides whether NetworkPolicies allow a connection.
+//!
+//! The semantics are those of <https://kubernetes.io/docs/concepts/services-networking/network-policies/>. Where that
+//! page leaves the behaviour to the network plugin (host network, `ipBlock` for Pod IPs, NAT), the decision is unknown.
+
+use std::borrow::Cow;
+
+use super::{DNS_PORT, Policies, Policy, PortRange, Rule, RulePeer, RulePort};
+use crate::analysis::connectivity::server::Server;
+use crate::analysis::discovery::{Container, Expression, Labels, Selector};
+use crate::clients::connectivity::AllowedSource;
+use crate::k8s::documents::Identity;
+
+const NAMESPACE_NAME: &str = "kubernetes.io/metadata.name";
+
+/// A Pod in the manifests.
+pub(in crate::analysis::connectivity) struct Pod<'a> {
+    namespace: Option<&'a str>,
+    labels: Cow<'a, Labels>,
+    container: Option<&'a Container>,
+    is_on_host_network: bool,
+}
+
+impl<'a> Pod<'a> {
+    pub(in crate::analysis::connectivity) fn new(server: &Server<'a>) -> Self {
+        Self {
+            namespace: server.namespace(),
+            labels: server.labels(),
+            container: server.part.container.as_ref(),
+            is_on_host_network: server.workload.is_on_host_network,
+        }
+    }
+}
+
+/// The other end of a connection.
+#[derive(Clone, Copy)]
+pub(in crate::analysis::connectivity) enum Peer<'a> {
+    Pod(&'a Pod<'a>),
+    /// A Pod with unknown labels in the same namespace.
+    SameNamespace,
+    /// A Pod with unknown labels in any other namespace.
+    OtherNamespace,
+    /// A client outside the Kubernetes cluster whose source address is preserved.
+    External,
+    /// An unknown address that is not a Pod: a node or a load balancer.
+    Address,
+    /// The cluster DNS.
+    Dns,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::analysis::connectivity) enum Decision<'a> {
+    Allowed,
+    /// Allowed only for these clients.
+    Restricted(&'a Identity, Vec<AllowedSource>),
+    /// It depends on something that the manifests do not contain.
+    Unknown(&'a Identity),
+    Denied(&'a Identity),
+}
+
+impl<'a> Decision<'a> {
+    /// Combines two decisions that must both allow a connection.
+    pub(in crate::analysis::connectivity) fn and(self, other: Self) -> Self {
+        match (self, other) {
+            (Self::Allowed, decision) | (decision, Self::Allowed) => decision,
+            (Self::Denied(policy), _) | (_, Self::Denied(policy)) => Self::Denied(policy),
+            (Self::Unknown(policy) | Self::Restricted(policy, _), _) => Self::Unknown(policy),
+        }
+    }
+
+    /// Combines two decisions of which only one applies, depending on the network plugin.
+    pub(in crate::analysis::connectivity) fn either(self, other: &Self) -> Self {
+        match (self.policy().or(other.policy()), &self, other) {
+            (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
+            (Some(policy), ..) => Self::Unknown(policy),
+        }
+    }
+
+    pub(in crate::analysis::connectivity) fn policy(&self) -> Option<&'a Identity> {
+        match self {
+            Self::Allowed => None,
+            Self::Restricted(policy, _) | Self::Unknown(policy) | Self::Denied(policy) => Some(policy),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Match {
+    No,
+    Maybe,
+    /// For some clients: those that the rule describes.
+    Some,
+    Yes,
+}
+
+impl From<bool> for Match {
+    fn from(matches: bool) -> Self {
+        if matches { Self::Yes } else { Self::No }
+    }
+}
+
+/// One direction of a connection, seen from the Pod that policies select.
+struct Request<'a> {
+    subject: &'a Pod<'a>,
+    peer: Peer<'a>,
+    /// The destination port; `None` if it is unknown.
+    port: Option<u16>,
+    is_ingress: bool,
+}
+
+impl Policies {
+    /// Decides a TCP connection into a Pod.
+    pub(in crate::analysis::connectivity) fn ingress(
+        &self,
+        to: &Pod<'_>,
+        from: Peer<'_>,
+        port: Option<u16>,
+    ) -> Decision<'_> {
+        self.decide(&Request { subject: to, peer: from, port, is_ingress: true })
+    }
+
+    /// Decides a TCP connection out of a Pod.
+    pub(in crate::analysis::connectivity) fn egress(
+        &self,
+        from: &Pod<'_>,
+        to: Peer<'_>,
+        port: Option<u16>,
+    ) -> Decision<'_> {
+        self.decide(&Request { subject: from, peer: to, port, is_ingress: false })
+    }
+
+    /// Decides a DNS query of a Pod.
+    pub(in crate::analysis::connectivity) fn dns(&self, from: &Pod<'_>) -> Decision<'_> {
+        self.egress(from, Peer::Dns, Some(DNS_PORT))
+    }
+
+    /// Decides the egress of a client Pod in the namespace of `to`, including its DNS queries.
+    ///
+    /// The labels of the client are unknown. Only policies that select every Pod are known to isolate it.
+    pub(in crate::analysis::connectivity) fn client_egress(&self, to: &Pod<'_>, port: Option<u16>) -> Decision<'_> {
+        let labels = Cow::Owned(Labels::new());
+        let client = Pod { namespace: to.namespace, labels, container: None, is_on_host_network: false };
+        match self.egress(&client, Peer::Pod(to), port).and(self.dns(&client)) {
+            Decision::Denied(policy) => {
+                let is_near = |other: &&Policy| other.identity.namespace == policy.namespace;
+                let may_allow = |other: &Policy| {
+                    !is_empty(&other.selector) && other.egress.as_ref().is_some_and(|rules| !rules.is_empty())
+                };
+                let is_certain = self.spend(self.all.len()) && !self.all.iter().filter(is_near).any(may_allow);
+                if is_certain { Decision::Denied(policy) } else { Decision::Unknown(policy) }
+            }
+            decision => decision,
+        }
+    }
+
+    fn decide(&self, request: &Request<'_>) -> Decision<'_> {
+        let subject = request.subject;
+        let (mut isolating, mut unsupported, mut best, mut sources) = (None, None, Match::No, Vec::new());
+        let mut is_certain = false;
+        for policy in self.candidates(subject.namespace, &subject.labels) {
+            if !self.spend(cost(&policy.selector)) {
+                return Decision::Unknown(&policy.identity);
+            }
+            let rules = if request.is_ingress { &policy.ingress } else { &policy.egress };
+            let Some(rules) = rules.as_ref().filter(|_| policy.selector.matches(&subject.labels)) else { continue };
+            if !policy.is_standard {
+                unsupported = Some(&policy.identity);
+                continue;
+            }
+            // A policy that names a namespace may not apply to a workload that names none.
+            is_certain |= subject.namespace.is_some() || policy.identity.namespace.is_none();
+            isolating = isolating.or(Some(&policy.identity));
+            for rule in rules {
+                best = best.max(self.rule(rule, request, &mut sources));
+            }
+        }
+        is_certain &= !subject.is_on_host_network;
+        match (unsupported, isolating, best) {
+            (None, None, _) | (None, _, Match::Yes) => Decision::Allowed,
+            (None, Some(policy), Match::Some) if is_certain => Decision::Restricted(policy, sources),
+            (None, Some(policy), Match::No) if is_certain => Decision::Denied(policy),
+            (Some(policy), ..) | (None, Some(policy), _) => Decision::Unknown(policy),
+        }
+    }
+
+    /// Matches a rule, and adds to `sources` the clients that it is restricted to.
+    fn rule(&self, rule: &Rule, request: &Request<'_>, sources: &mut Vec<AllowedSource>) -> Match {
+        if !self.spend(1 + rule.ports.len()) {
+            return Match::Maybe;
+        }
+        let port = rule.ports.iter().map(|port| port_matches(port, request)).max().unwrap_or(Match::Yes);
+        if port == Match::No || rule.peers.is_empty() {
+            return port;
+        }
+        let mut best = Match::No;
+        for peer in &rule.peers {
+            let size = match peer {
+                RulePeer::Pods { namespaces, pods } => namespaces.iter().chain(pods).map(cost).sum(),
+                RulePeer::IpBlock { except, .. } => except.len(),
+            };
+            if !self.spend(1 + size) {
+                return Match::Maybe;
+            }
+            let matched = self.peer(peer, request).min(port);
+            sources.extend((matched == Match::Some).then(|| describe(peer)));
+            best = best.max(matched);
+        }
+        best
+    }
+
+    fn peer(&self, peer: &RulePeer, request: &Request<'_>) -> Match {
+        match (peer, request.peer) {
+            (RulePeer::IpBlock { cidr, except }, Peer::External | Peer::Address)
+                if cidr == "0.0.0.0/0" && except.is_empty() =>
+            {
+                Match::Yes
+            }
+            (RulePeer::IpBlock { .. }, Peer::External) => Match::Some,
+            // The API server rejects a peer without any field.
+            (RulePeer::IpBlock { .. } | RulePeer::Pods { namespaces: None, pods: None }, _) => Match::Maybe,
+            (RulePeer::Pods { .. }, Peer::External | Peer::Address) => Match::No,
+            (RulePeer::Pods { namespaces, pods }, other) => {
+                let pods = pods.as_ref().filter(|selector| !is_empty(selector));
+                let by_labels = pods.map_or(Match::Yes, |selector| match other {
+                    Peer::Pod(pod) => selector.matches(&pod.labels).into(),
+                    Peer::Dns if selector.matches(&label("k8s-app", "kube-dns")) => Match::Yes,
+                    Peer::Dns if namespaces.as_ref().is_some_and(is_empty) && !mentions_dns(selector) => Match::No,
+                    Peer::Dns => Match::Maybe,
+                    _ => Match::Some,
+                });
+                // Most plugins see a Pod on the host network as its node.
+                let is_node = matches!(other, Peer::Pod(pod) if pod.is_on_host_network);
+                let limit = if is_node { Match::Maybe } else { Match::Yes };
+                by_labels.min(self.namespace(namespaces.as_ref(), request)).min(limit)
+            }
+        }
+    }
+
+    /// Matches a `namespaceSelector`; without one, a peer must be in the namespace of the policy.
+    fn namespace(&self, selector: Option<&Selector>, request: &Request<'_>) -> Match {
+        let own = request.subject.namespace;
+        let name = match request.peer {
+            Peer::Pod(pod) => pod.namespace.or(own),
+            Peer::Dns => Some("kube-system"),
+            _ => own,
+        };
+        match (selector, request.peer) {
+            (Some(selector), _) if is_empty(selector) => Match::Yes,
+            (None, Peer::OtherNamespace) => Match::No,
+            (None, Peer::Dns) => (own == name).into(),
+            (None, _) => (own.is_none() || own == name).into(),
+            (Some(selector), Peer::OtherNamespace) => {
+                let is_own = |expression: &Expression| {
+                    let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own);
+                    expression.key == NAMESPACE_NAME && expression.operator == "In" && has_only_own
+                };
+                let names_own = own.is_some() && selector.labels.get(NAMESPACE_NAME).map(String::as_str) == own;
+                if names_own || selector.expressions.iter().any(is_own) { Match::No } else { Match::Some }
+            }
+            (Some(selector), _) => name.map_or(Match::Maybe, |name| self.namespace_matches(selector, name)),
+        }
+    }
+
+    /// Matches one namespace. Without its Namespace object, only the label with its name is known.
+    fn namespace_matches(&self, selector: &Selector, name: &str) -> Match {
+        let mut labels = label(NAMESPACE_NAME, name);
+        if let Some(declared) = self.namespaces.get(name) {
+            self.spend(declared.len());
+            labels.extend(declared.clone());
+            return selector.matches(&labels).into();
+        }
+        let mut by_name = selector.clone();
+        by_name.labels.retain(|key, _| key == NAMESPACE_NAME);
+        by_name.expressions.retain(|expression| expression.key == NAMESPACE_NAME);
+        Match::from(by_name.matches(&labels)).min(if by_name == *selector { Match::Yes } else { Match::Maybe })
+    }
+}
+
+fn port_matches(rule: &RulePort, request: &Request<'_>) -> Match {
+    let is_dns = matches!(request.peer, Peer::Dns);
+    if rule.protocol != if is_dns { "UDP" } else { "TCP" } {
+        return Match::No;
+    }
+    match (&rule.range, request.port) {
+        (PortRange::Numbers(..=1, 65_535..), _) => Match::Yes,
+        (_, None) => Match::Maybe,
+        // OpenShift's DNS Pods listen on 5353.
+        (PortRange::Numbers(5353, _), _) if is_dns => Match::Maybe,
+        (PortRange::Numbers(first, last), Some(port)) => (*first..=*last).contains(&i64::from(port)).into(),
+        (PortRange::Name(name), _) if is_dns => (name == "dns").into(),
+        (PortRange::Name(name), Some(port)) => {
+            let destination = match request.peer {
+                _ if request.is_ingress => request.subject,
+                Peer::Pod(pod) => pod,
+                _ => return Match::No,
+            };
+            destination.container.map_or(Match::Maybe, |container| (container.named_port(name) == Some(port)).into())
+        }
+    }
+}
+
+fn label(key: &str, value: &str) -> Labels {
+    let mut labels = Labels::new();
+    labels.insert(key.to_owned(), value.to_owned());
+    labels
+}
+
+fn mentions_dns(selector: &Selector) -> bool {
+    !selector.expressions.is_empty()
+        || selector.labels.iter().any(|(key, value)| [key, value].iter().any(|text| text.contains("dns")))
+}
+
+fn is_empty(selector: &Selector) -> bool {
+    selector.labels.is_empty() && selector.expressions.is_empty()
+}
+
+fn cost(selector: &Selector) -> usize {
+    1 + selector.labels.len() + selector.expressions.iter().map(|one| 1 + one.values.len()).sum::<usize>()
+}
+
+fn describe(peer: &RulePeer) -> AllowedSource {
+    let text = |selector: &Option<Selector>| selector.as_ref().filter(|one| !is_empty(one)).map(selector_text);
+    match peer {
+        RulePeer::IpBlock { cidr, except } => AllowedSource::Cidr { cidr: cidr.clone(), except: except.clone() },
+        RulePeer::Pods { namespaces, pods } => AllowedSource::Pods { namespaces: text(namespaces), pods: text(pods) },
+    }
+}
+
+/// Formats a selector as `kubectl --selector` accepts it.
+fn selector_text(selector: &Selector) -> String {
+    let expression = |Expression { key, operator, values }: &Expression| match operator.as_str() {
+        "Exists" => key.clone(),
+        "DoesNotExist" => format!("!{key}"),
+        _ => format!("{key} {} ({})", operator.to_ascii_lowercase(), values.join(",")),
+    };
+    let labels = selector.labels.iter().map(super::label_key);
+    labels.chain(selector.expressions.iter().map(expression)).collect::<Vec<_>>().join(",")
+}

@@ -1,0 +1,191 @@
+//! The NetworkPolicies in the manifests, parsed and indexed by the Pods that they select.
+
+mod evaluate;
+
+use std::cell::Cell;
+use std::collections::BTreeMap;
+
+pub(super) use evaluate::{Decision, Peer, Pod};
+
+use crate::analysis::discovery::{Labels, Selector};
+use crate::k8s::documents::{self, Identity, Object};
+use crate::yaml::{Mapping, Node, Value};
+
+pub(crate) const DNS_PORT: u16 = 53;
+
+pub(super) struct Policies {
+    all: Vec<Policy>,
+    /// Indexes into `all`, by one label that the policy requires (empty if none), then by namespace.
+    by_label: BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>>,
+    /// The labels of the Namespace objects in the manifests.
+    namespaces: BTreeMap<String, Labels>,
+    /// The comparisons that are left. Once they are used up every decision is unknown, which bounds the time.
+    budget: Cell<usize>,
+}
+
+struct Policy {
+    identity: Identity,
+    selector: Selector,
+    /// The rules for each direction in which the policy isolates Pods.
+    ingress: Option<Vec<Rule>>,
+    egress: Option<Vec<Rule>>,
+    /// False for the policy kinds of network plugins and service meshes, whose rules are not evaluated.
+    is_standard: bool,
+}
+
+/// An empty list matches all peers or all ports.
+struct Rule {
+    peers: Vec<RulePeer>,
+    ports: Vec<RulePort>,
+}
+
+enum RulePeer {
+    Pods { namespaces: Option<Selector>, pods: Option<Selector> },
+    IpBlock { cidr: String, except: Vec<String> },
+}
+
+struct RulePort {
+    protocol: String,
+    range: PortRange,
+}
+
+enum PortRange {
+    Numbers(i64, i64),
+    Name(String),
+}
+
+/// Kinds that can allow or deny connections too, by API group.
+const OTHER_KINDS: [(&str, &[&str]); 6] = [
+    ("cilium.io", &["CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy"]),
+    ("projectcalico.org", &["NetworkPolicy", "GlobalNetworkPolicy"]),
+    ("crd.projectcalico.org", &["NetworkPolicy", "GlobalNetworkPolicy"]),
+    ("crd.antrea.io", &["NetworkPolicy", "ClusterNetworkPolicy"]),
+    ("policy.networking.k8s.io", &["AdminNetworkPolicy", "BaselineAdminNetworkPolicy", "ClusterNetworkPolicy"]),
+    ("security.istio.io", &["AuthorizationPolicy"]),
+];
+
+impl Policies {
+    /// Reads the policies; the budget grows with the number of servers.
+    pub(super) fn new(trees: &[Node], servers: usize) -> Self {
+        let (mut policies, mut namespaces) = (BTreeMap::new(), BTreeMap::new());
+        for object in trees.iter().flat_map(documents::objects) {
+            if object.identity.is_kind("", "Namespace") {
+                let entries = object.node.get("metadata").and_then(|metadata| metadata.get("labels")?.as_mapping());
+                let entries = entries.into_iter().flat_map(Mapping::iter);
+                let mut labels = Labels::new();
+                labels.extend(entries.filter_map(|entry| Some((entry.key.clone(), entry.value.as_word()?))));
+                namespaces.insert(object.identity.name, labels);
+            } else if let Some(policy) = Policy::new(&object) {
+                // Of two objects with one name, the API server keeps the last.
+                policies.insert(object.identity.key(), policy);
+            }
+        }
+        let all: Vec<Policy> = policies.into_values().collect();
+        let budget = Cell::new((servers + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
+        Self { by_label: index(&all), all, namespaces, budget }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    /// Charges the budget, and returns false if it is used up.
+    fn spend(&self, cost: usize) -> bool {
+        self.budget.set(self.budget.get().saturating_sub(cost));
+        self.budget.get() > 0
+    }
+
+    /// Returns the policies that can select a Pod with these labels in this namespace.
+    fn candidates(&self, namespace: Option<&str>, labels: &Labels) -> impl Iterator<Item = &Policy> {
+        let keys = labels.iter().map(label_key).chain([String::new()]);
+        let lists = keys.filter_map(|key| self.by_label.get(&key)).flat_map(move |by_namespace| {
+            let own = namespace.map(|name| [by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None)]);
+            let any = namespace.is_none().then(|| by_namespace.values());
+            own.into_iter().flatten().flatten().chain(any.into_iter().flatten())
+        });
+        lists.flatten().filter_map(|index| self.all.get(*index))
+    }
+}
+
+fn label_key((key, value): (&String, &String)) -> String {
+    format!("{key}={value}")
+}
+
+/// Files each policy under the label that the fewest other policies require.
+fn index(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    for key in policies.iter().flat_map(|policy| &policy.selector.labels).map(label_key) {
+        *counts.entry(key).or_default() += 1;
+    }
+    let mut index: BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> = BTreeMap::new();
+    for (number, policy) in policies.iter().enumerate() {
+        let rarest = policy.selector.labels.iter().map(label_key).min_by_key(|key| counts.get(key).copied());
+        let by_namespace = index.entry(rarest.unwrap_or_default()).or_default();
+        by_namespace.entry(policy.identity.namespace.clone()).or_default().push(number);
+    }
+    index
+}
+
+impl Policy {
+    fn new(Object { identity, node, .. }: &Object<'_>) -> Option<Self> {
+        let spec = node.get("spec");
+        let selector = |field| spec?.get(field).and_then(Selector::of);
+        let items = |field| spec.map_or(&[][..], |spec| spec.items(field));
+        if identity.is_kind("networking.k8s.io", "NetworkPolicy") {
+            let types = items("policyTypes");
+            let rules = |name: &str, is_default: bool, field, peers| {
+                let is_listed = types.iter().any(|listed| listed.as_str() == Some(name));
+                let rules = items(field).iter().map(|rule| Rule::new(rule, peers));
+                (is_listed || (types.is_empty() && is_default)).then(|| rules.collect())
+            };
+            return Some(Self {
+                identity: identity.clone(),
+                selector: selector("podSelector").unwrap_or_default(),
+                ingress: rules("Ingress", true, "ingress", "from"),
+                egress: rules("Egress", !items("egress").is_empty(), "egress", "to"),
+                is_standard: true,
+            });
+        }
+        OTHER_KINDS.iter().find(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)))?;
+        // Cilium also matches on labels that Pods do not carry. A selector that cannot be read may select any Pod.
+        let mut selector = selector("endpointSelector").or_else(|| selector("selector")).unwrap_or_default();
+        selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));
+        selector.expressions.clear();
+        let (ingress, egress) = (Some(Vec::new()), Some(Vec::new()));
+        Some(Self { identity: identity.clone(), selector, ingress, egress, is_standard: false })
+    }
+}
+
+impl Rule {
+    fn new(node: &Node, peers: &str) -> Self {
+        let peers = node.items(peers).iter().map(RulePeer::new).collect();
+        Self { peers, ports: node.items("ports").iter().map(RulePort::new).collect() }
+    }
+}
+
+impl RulePeer {
+    fn new(node: &Node) -> Self {
+        let selector = |field| node.get(field).and_then(Selector::of);
+        match node.get("ipBlock").and_then(|block| Some((block.get("cidr")?.as_word()?, block))) {
+            Some((cidr, block)) => {
+                Self::IpBlock { cidr, except: block.items("except").iter().filter_map(Node::as_word).collect() }
+            }
+            None => Self::Pods { namespaces: selector("namespaceSelector"), pods: selector("podSelector") },
+        }
+    }
+}
+
+impl RulePort {
+    fn new(node: &Node) -> Self {
+        let value = |field| node.get(field).map(|node| &node.value);
+        let range = match (value("port"), value("endPort")) {
+            (Some(Value::Int(first)), Some(Value::Int(last))) => PortRange::Numbers(*first, *last),
+            (Some(Value::Int(port)), _) => PortRange::Numbers(*port, *port),
+            _ => node
+                .get("port")
+                .and_then(Node::as_str)
+                .map_or(PortRange::Numbers(0, 65_535), |name| PortRange::Name(name.to_owned())),
+        };
+        Self { protocol: node.get("protocol").and_then(Node::as_str).unwrap_or("TCP").to_owned(), range }
+    }
+}

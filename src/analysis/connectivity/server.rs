@@ -1,0 +1,175 @@
+//! One RocketMQ process in one Pod: its ports, labels and configuration.
+
+use std::borrow::Cow;
+
+use crate::analysis::discovery::{
+    Config, ELECTING, Environment, Found, Labels, Listens, POD_NAME, Part, Service, ServicePort, Workload,
+};
+use crate::cluster::{Listener, Role};
+use crate::rocketmq::ports;
+
+/// A process in one Pod of a StatefulSet, or in all the interchangeable Pods of another workload.
+pub(super) struct Server<'a> {
+    found: &'a Found,
+    pub(super) part: &'a Part,
+    pub(super) workload: &'a Workload,
+    pub(super) ordinal: u32,
+    /// The Services that select the Pod; those that select only this Pod come first.
+    pub(super) services: Vec<&'a Service>,
+    /// The ports from its configuration or, if that is unknown, the default ports that its container declares.
+    ports: Listens,
+    /// False if the manifests do not contain its configuration.
+    pub(super) is_config_known: bool,
+}
+
+impl<'a> Server<'a> {
+    pub(super) fn new(found: &'a Found, part: &'a Part, workload: &'a Workload, ordinal: u32) -> Self {
+        let listens = found.listens(part, ordinal);
+        let is_config_known = listens.is_some();
+        let mut server =
+            Self { found, part, workload, ordinal, services: Vec::new(), ports: Vec::new(), is_config_known };
+        server.ports = listens.unwrap_or_else(|| server.inferred_ports());
+        server
+    }
+
+    pub(super) fn role(&self) -> Role {
+        self.part.role
+    }
+
+    pub(super) fn namespace(&self) -> Option<&'a str> {
+        self.workload.identity.namespace.as_deref()
+    }
+
+    /// Returns the name of the Pod, if it is stable.
+    pub(super) fn pod_name(&self) -> Option<String> {
+        self.workload.is_stateful().then(|| self.workload.pod_name(self.ordinal))
+    }
+
+    /// Returns the labels of the Pod, including those that the StatefulSet controller adds.
+    pub(super) fn labels(&self) -> Cow<'a, Labels> {
+        let Some(pod) = self.pod_name() else { return Cow::Borrowed(&self.workload.labels) };
+        let mut labels = self.workload.labels.clone();
+        labels.insert(POD_NAME.to_owned(), pod);
+        labels.insert("apps.kubernetes.io/pod-index".to_owned(), self.ordinal.to_string());
+        Cow::Owned(labels)
+    }
+
+    pub(super) fn ports(&self) -> &[(Listener, u16)] {
+        &self.ports
+    }
+
+    pub(super) fn port(&self, wanted: Listener) -> Option<u16> {
+        self.ports.iter().find(|(listener, _)| *listener == wanted).map(|(_, port)| *port)
+    }
+
+    /// Returns the container port that a Service port targets.
+    pub(super) fn target_port(&self, port: &ServicePort) -> Option<u16> {
+        self.part.container.as_ref()?.port_behind(port)
+    }
+
+    pub(super) fn environment(&self) -> Option<&'a Environment> {
+        self.part.container.as_ref().map(|container| &container.environment)
+    }
+
+    /// Returns a config key, from the config file or from the template that a start script completes.
+    pub(super) fn setting(&self, key: &str) -> Option<String> {
+        let from_template = || {
+            let value = self.found.setting(*self.part.templates().first()?, key)?;
+            Some(value).filter(|value| !has_placeholder(value))
+        };
+        let value = self.found.pod_setting(self.part, self.ordinal, key).or_else(from_template)?;
+        Some(value.trim().to_owned()).filter(|value| !value.is_empty())
+    }
+
+    pub(super) fn is_enabled(&self, key: &str) -> bool {
+        self.setting(key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    }
+
+    /// Returns true if a key that [`Self::setting`] does not find is known to have its default.
+    pub(super) fn has_readable_config(&self) -> bool {
+        !matches!(self.part.config, Config::Unknown(_))
+    }
+
+    /// Returns true for a broker whose group elects its master.
+    pub(super) fn is_elected(&self) -> bool {
+        ELECTING.iter().any(|key| self.is_enabled(key))
+    }
+
+    /// Returns true for a broker that is configured as a slave.
+    pub(super) fn is_slave(&self) -> bool {
+        self.found.is_replica(self.part, self.ordinal)
+    }
+
+    /// Returns true if the Pod can run on one node only.
+    pub(super) fn is_pinned(&self) -> bool {
+        self.node().is_some()
+    }
+
+    pub(super) fn node(&self) -> Option<&'a str> {
+        self.found.node_of(self.workload, self.ordinal)
+    }
+
+    /// Returns the name server list. An option overrides the config file, which overrides the environment.
+    pub(super) fn name_server_list(&self) -> Option<String> {
+        let environment = self.environment()?;
+        let option = || self.part.program()?.option(&["-n", "--namesrvAddr"]).map(str::to_owned);
+        let variable = || {
+            let names = ["NAMESRV_ADDR", "ROCKETMQ_CONFIG_NAMESRVADDR"];
+            names.into_iter().find_map(|name| Some(environment.get(name)?.text().to_owned()))
+        };
+        let property = || self.property("namesrv.addr=").or_else(|| self.property("config.namesrvAddr="));
+        let list = option().or_else(|| self.setting("namesrvAddr")).or_else(variable).or_else(property)?;
+        let referenced = list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
+        Some(referenced.and_then(|name| environment.get(name)).map_or(list.clone(), |found| found.text().to_owned()))
+    }
+
+    /// Returns the last value of a JVM system property; `prefix` ends with `=`.
+    pub(super) fn property(&self, prefix: &str) -> Option<String> {
+        let environment = self.environment()?;
+        let (last, first): (Vec<_>, Vec<_>) =
+            environment.variables.iter().partition(|variable| variable.name == "_JAVA_OPTIONS");
+        let variables = |list: Vec<&'a crate::analysis::discovery::Variable>| {
+            list.into_iter().map(crate::analysis::discovery::Variable::text)
+        };
+        let words = environment.words.iter().map(|word| word.as_str());
+        let mut texts = variables(first).chain(words).chain(variables(last));
+        let rest = texts.by_ref().rev().find_map(|text| Some(text.rsplit_once(prefix)?.1))?;
+        rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
+    }
+
+    /// Returns the ports that [`Found::listens`] does not cover.
+    fn inferred_ports(&self) -> Listens {
+        let declared = || self.part.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);
+        let port = |listener: Listener, key: &str, default: u16| {
+            let is_default = || self.has_readable_config() || declared().any(|port| port == default);
+            let configured = self.setting(key).and_then(|value| value.parse().ok());
+            configured.or_else(|| is_default().then_some(default)).map(|port| (listener, port))
+        };
+        let controller = || {
+            let peers = self.setting("controllerDLegerPeers")?;
+            let id = self.setting("controllerDLegerSelfId");
+            let own = peers.split(';').find(|peer| id.is_none() || peer.split('-').next() == id.as_deref())?;
+            Some((Listener::Controller, own.trim().rsplit_once(':')?.1.parse().ok()?))
+        };
+        let ports = match self.role() {
+            Role::NameServer => vec![
+                port(Listener::Main, "listenPort", ports::NAME_SERVER),
+                controller().filter(|_| self.is_enabled("enableControllerInNamesrv")),
+            ],
+            Role::Controller => vec![controller()],
+            Role::Broker => vec![port(Listener::Main, "listenPort", ports::BROKER)],
+            Role::Proxy => vec![
+                port(Listener::Grpc, "grpcServerPort", ports::PROXY_GRPC),
+                port(Listener::Main, "remotingListenPort", ports::PROXY_REMOTING),
+            ],
+            Role::Console | Role::Exporter => vec![declared().next().map(|port| (Listener::Main, port))],
+            Role::Toolbox | Role::SmokeTest | Role::Topics => Vec::new(),
+        };
+        ports.into_iter().flatten().collect()
+    }
+}
+
+/// Returns true for a value that a script or a template engine still has to complete.
+pub(super) fn has_placeholder(value: &str) -> bool {
+    value.contains(['{', '$', '<', '%', '@', '`'])
+}

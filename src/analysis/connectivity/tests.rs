@@ -1,0 +1,80 @@
+//! The connections between components that NetworkPolicies deny.
+
+use super::*;
+use crate::analysis::discovery::Finder;
+use crate::diagnostic::source::Sources;
+use crate::k8s::documents;
+
+const CLUSTER: &str = include_str!("../../../tests/connectivity/cluster.yaml");
+
+/// Returns each denied connection as `FROM>TO:PORT`, with `?` if it is uncertain.
+fn blocked(text: &str) -> Vec<String> {
+    let mut sources = Sources::new();
+    let file = sources.add("input.yaml", text);
+    let (mut finder, mut trees) = (Finder::default(), Vec::new());
+    for document in documents::split(file, text).unwrap() {
+        let tree = document.read().unwrap();
+        finder.look(trees.len(), &document, &tree);
+        trees.push(tree);
+    }
+    let found = finder.finish(&mut |number| trees.get(number).cloned());
+    assert_eq!(verdicts(&found, &trees).map(|all| all.len()), Some(4));
+    let line = |one: BlockedConnection| {
+        let mark = if one.is_certain { "" } else { "?" };
+        format!("{}>{}:{}{mark}", one.from_role.label(), one.to_role.label(), one.port)
+    };
+    blocked_connections(&found, &trees).into_iter().map(line).collect()
+}
+
+fn with_policy(cluster: &str, spec: &str) -> String {
+    format!(
+        "{cluster}---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: p}}\nspec: {spec}\n"
+    )
+}
+
+#[test]
+fn a_master_and_its_slave_need_the_name_server_and_replication() {
+    let dns = "{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}";
+    for (spec, want) in [
+        ("{}", "broker>namesrv:9876 broker>broker:10912 broker>broker:10909"),
+        ("{ingress: [{from: [{podSelector: {matchLabels: {app: broker}}}]}]}", ""),
+        ("{ingress: [{ports: [{port: main}, {port: 10909}]}]}", "broker>broker:10912"),
+        (
+            "{podSelector: {matchLabels: {app: namesrv}}, ingress: [{from: [{ipBlock: {cidr: 10.0.0.0/8}}]}]}",
+            "broker>namesrv:9876?",
+        ),
+        ("{policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}", "broker>namesrv:53"),
+        (&format!("{{policyTypes: [Egress], egress: [{{to: [{{podSelector: {{}}}}]}}, {dns}]}}"), ""),
+    ] {
+        assert_eq!(blocked(&with_policy(CLUSTER, spec)).join(" "), want, "{spec}");
+    }
+}
+
+#[test]
+fn namespace_labels_are_known_only_from_a_namespace_object() {
+    let spec = "{podSelector: {matchLabels: {app: namesrv}}, ingress: [{from: [{namespaceSelector: {matchLabels: {team: a}}}]}]}";
+    let namespace = |team: &str| {
+        format!("---\napiVersion: v1\nkind: Namespace\nmetadata: {{name: mq, labels: {{team: {team}}}}}\n")
+    };
+    let text = with_policy(CLUSTER, spec);
+    assert_eq!(blocked(&text), ["broker>namesrv:9876?"]);
+    assert_eq!(blocked(&(text.clone() + &namespace("a"))), [""; 0]);
+    assert_eq!(blocked(&(text + &namespace("b"))), ["broker>namesrv:9876"]);
+}
+
+#[test]
+fn the_host_network_is_left_to_the_network_plugin() {
+    let cluster = CLUSTER.replace("      volumes:", "      hostNetwork: true\n      volumes:");
+    let open_to_pods = "{podSelector: {matchLabels: {app: namesrv}}, ingress: [{from: [{podSelector: {}}]}]}";
+    assert_eq!(blocked(&with_policy(&cluster, open_to_pods)), ["broker>namesrv:9876?"]);
+}
+
+#[test]
+fn rendered_policies_deny_nothing_and_deny_all_denies_every_link() {
+    let rendered = include_str!("../../../tests/data/golden/accounts.yaml");
+    assert_eq!(blocked(rendered), [""; 0]);
+    let closed = with_policy(&rendered.replace("kind: NetworkPolicy", "kind: Removed"), "{}");
+    let want = "controller>controller:9878 broker>namesrv:9876 broker>controller:9878 broker>broker:10912 \
+                broker>broker:10909 proxy>namesrv:9876 proxy>broker:10911 console>namesrv:9876 console>broker:10911";
+    assert_eq!(blocked(&closed).join(" "), want);
+}

@@ -1,0 +1,199 @@
+//! The servers in the manifests, the Services that select them, and what a host name resolves to.
+
+use std::collections::BTreeMap;
+
+use super::server::{Server, has_placeholder};
+use crate::analysis::discovery::{Found, Place, Service, ServicePort, Workload, is_rendered};
+use crate::cluster::Role;
+use crate::yaml::Node;
+
+/// How many Services, peers or list entries are considered for one Pod. The limit keeps the analysis linear.
+pub(super) const FAN_OUT: usize = 32;
+
+/// Beyond this many servers, only the first Pod of each further workload is considered.
+const MAX_SERVERS: usize = 20_000;
+
+pub(super) struct Topology<'a> {
+    pub(super) found: &'a Found,
+    pub(super) trees: &'a [Node],
+    pub(super) servers: Vec<Server<'a>>,
+    pub(super) has_name_servers: bool,
+    /// The indexes of the servers that each Service selects.
+    backends: BTreeMap<&'a Place, Vec<usize>>,
+    /// The same for the Pods of StatefulSets, by Pod name.
+    pods: BTreeMap<(&'a Place, String), Vec<usize>>,
+    /// Services by name, then by namespace.
+    services: BTreeMap<&'a str, BTreeMap<Option<&'a str>, &'a Service>>,
+}
+
+/// A host name that belongs to the cluster DNS.
+pub(super) struct ClusterName<'a> {
+    /// The Service in the name, if the manifests contain it.
+    pub(super) service: Option<&'a Service>,
+    /// The Pod in the name, for `POD.SERVICE`.
+    pub(super) pod: Option<String>,
+    /// The namespace in the name; without it, the name resolves only in its own namespace.
+    pub(super) namespace: Option<String>,
+}
+
+/// Where connections to `host:port` arrive.
+pub(super) enum Resolution {
+    /// At these servers, each with its container port.
+    Servers(Vec<(usize, u16)>),
+    /// Nowhere: the Service is missing, selects no server, or does not have the port.
+    Nowhere,
+    /// The manifests do not determine it.
+    Unknown,
+}
+
+impl<'a> Topology<'a> {
+    pub(super) fn new(found: &'a Found, trees: &'a [Node]) -> Self {
+        let (backends, pods, services) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let has_name_servers = found.parts.iter().any(|part| part.role == Role::NameServer);
+        let mut topology = Self { found, trees, servers: Vec::new(), has_name_servers, backends, pods, services };
+        for service in &found.services {
+            let identity = &service.identity;
+            topology.services.entry(&identity.name).or_default().insert(identity.namespace.as_deref(), service);
+        }
+        for workload in &found.workloads {
+            topology.add(workload);
+        }
+        topology
+    }
+
+    fn add(&mut self, workload: &'a Workload) {
+        let found = self.found;
+        let has_ordinals = workload.is_stateful() && self.servers.len() < MAX_SERVERS;
+        let count = if has_ordinals { workload.pods() } else { workload.pods().min(1) };
+        let (mut own, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
+        let limit = FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
+        for service in found.services_of(workload).take(limit).filter(|service| self.is_effective(service)) {
+            let list = service.ordinal(workload).map_or(&mut shared, |ordinal| own.entry(ordinal).or_default());
+            list.extend((list.len() < FAN_OUT).then_some(service));
+        }
+        for (part, ordinal) in found.parts_of(workload).flat_map(|part| (0..count).map(move |ordinal| (part, ordinal)))
+        {
+            let (index, mut server) = (self.servers.len(), Server::new(found, part, workload, ordinal));
+            server.services = own.get(&ordinal).into_iter().flatten().chain(&shared).copied().collect();
+            for service in &server.services {
+                self.backends.entry(&service.place).or_default().push(index);
+                if let Some(pod) = server.pod_name() {
+                    self.pods.entry((&service.place, pod)).or_default().push(index);
+                }
+            }
+            self.servers.push(server);
+        }
+    }
+
+    /// Returns false for an `ExternalName` Service, and for one that a later document replaces.
+    fn is_effective(&self, service: &Service) -> bool {
+        let last = self.service(service.identity.namespace.as_deref(), &service.identity.name);
+        service.kind.as_str() != "ExternalName" && last.is_some_and(|last| last.place == service.place)
+    }
+
+    pub(super) fn with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
+        self.servers.iter().filter(move |server| server.role() == role)
+    }
+
+    /// Returns the tree of the object at a place.
+    pub(super) fn object(&self, place: &Place) -> Option<&'a Node> {
+        self.trees.get(place.document)?.at(&place.path)
+    }
+
+    /// Returns true for a server that `rmq` has rendered.
+    pub(super) fn is_rendered(&self, server: &Server<'_>) -> bool {
+        self.object(&server.workload.place).is_some_and(is_rendered)
+    }
+
+    /// Returns a field of the `spec` of a Service.
+    pub(super) fn spec(&self, service: &Service, field: &str) -> Option<&'a Node> {
+        self.object(&service.place)?.get("spec")?.get(field)
+    }
+
+    /// Returns true if a traffic policy of a Service is `Local`.
+    pub(super) fn is_local(&self, service: &Service, policy: &str) -> bool {
+        self.spec(service, policy).and_then(Node::as_str) == Some("Local")
+    }
+
+    /// Returns a Service by name. An object without a namespace can be in any namespace.
+    pub(super) fn service(&self, namespace: Option<&str>, name: &str) -> Option<&'a Service> {
+        let named = self.services.get(name)?;
+        let exact = named.get(&namespace).or_else(|| named.get(&None));
+        exact.or_else(|| named.values().next().filter(|_| namespace.is_none())).copied()
+    }
+
+    /// Returns the servers that a Service selects, up to [`FAN_OUT`].
+    pub(super) fn backends(&self, service: &Service) -> impl Iterator<Item = &Server<'a>> {
+        let indexes = self.backends.get(&service.place).into_iter().flatten();
+        indexes.take(FAN_OUT).filter_map(|index| self.servers.get(*index))
+    }
+
+    /// Returns the TCP ports of a Service.
+    fn tcp_ports(&self, service: &'a Service) -> impl Iterator<Item = &'a ServicePort> + use<'a> {
+        let nodes = self.spec(service, "ports").and_then(Node::as_sequence).unwrap_or_default();
+        let protocol = move |port: &ServicePort| nodes.get(port.index)?.get("protocol")?.as_str();
+        service.ports.iter().take(8 * FAN_OUT).filter(move |port| protocol(port).is_none_or(|name| name == "TCP"))
+    }
+
+    /// Returns the ports of a Service that target a container port of a server.
+    pub(super) fn service_ports(&self, service: &'a Service, server: &Server<'a>, port: u16) -> Vec<&'a ServicePort> {
+        self.tcp_ports(service).filter(|candidate| server.target_port(candidate) == Some(port)).collect()
+    }
+
+    /// Parses a host as a Pod in `namespace` would resolve it; `None` if it is not a name of the cluster DNS.
+    pub(super) fn cluster_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterName<'a>> {
+        let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
+        let svc = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
+        let name = |pod: Option<&str>, service: &str, named: Option<&str>| ClusterName {
+            service: self.service(named.or(namespace), service),
+            pod: pod.map(str::to_owned),
+            namespace: named.map(str::to_owned),
+        };
+        let existing = |name: ClusterName<'a>| name.service.is_some().then_some(name);
+        match (svc.and_then(|end| labels.get(..end)).unwrap_or(&labels), svc) {
+            ([service, named], Some(_)) => Some(name(None, service, Some(named))),
+            ([pod, service, named], Some(_)) => Some(name(Some(pod), service, Some(named))),
+            ([service], None) => existing(name(None, service, None)),
+            ([first, second], None) => {
+                existing(name(Some(first), second, None)).or_else(|| existing(name(None, first, Some(second))))
+            }
+            ([pod, service, named], None) => existing(name(Some(pod), service, Some(named))),
+            _ => None,
+        }
+    }
+
+    /// Resolves `host:port` as the server `from` would.
+    pub(super) fn resolve(&self, from: &Server<'a>, address: &str) -> Resolution {
+        let parsed = address.trim().rsplit_once(':').and_then(|(host, port)| Some((host, port.parse::<u16>().ok()?)));
+        let Some((host, port)) = parsed.filter(|_| !has_placeholder(address)) else { return Resolution::Unknown };
+        let Some(name) = self.cluster_name(host, from.namespace()) else { return Resolution::Unknown };
+        let Some(service) = name.service else {
+            let is_here = from.namespace().is_some() && name.namespace.as_deref() == from.namespace();
+            return if is_here && self.has_services() { Resolution::Nowhere } else { Resolution::Unknown };
+        };
+        if service.selector.is_empty() || service.kind.as_str() == "ExternalName" {
+            return Resolution::Unknown;
+        }
+        let is_direct = service.is_headless || name.pod.is_some();
+        let indexes = match name.pod {
+            Some(pod) if self.backends(service).all(|server| server.workload.is_stateful()) => {
+                self.pods.get(&(&service.place, pod))
+            }
+            _ => self.backends.get(&service.place),
+        };
+        let mapped = self.tcp_ports(service).find(|candidate| candidate.port == port);
+        let arrival = |index: &usize| {
+            let server = self.servers.get(*index)?;
+            let target = if is_direct { port } else { server.target_port(mapped?)? };
+            let listens = server.ports().is_empty() || server.ports().iter().any(|(_, open)| *open == target);
+            (listens || !server.has_readable_config()).then_some((*index, target))
+        };
+        let servers: Vec<(usize, u16)> = indexes.into_iter().flatten().take(FAN_OUT).filter_map(arrival).collect();
+        if servers.is_empty() { Resolution::Nowhere } else { Resolution::Servers(servers) }
+    }
+
+    /// Returns false for input without any Service, which says nothing about a missing one.
+    pub(super) fn has_services(&self) -> bool {
+        !self.found.services.is_empty()
+    }
+}

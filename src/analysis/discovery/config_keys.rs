@@ -1,0 +1,142 @@
+//! What config files set, line by line.
+
+use std::collections::BTreeSet;
+use std::ops::{Deref, Range};
+
+use super::config::is_true;
+use super::{Config, ConfigText, Found, Part};
+use crate::cluster::model::Known;
+use crate::cluster::{ConfigEntry, Fact};
+use crate::diagnostic::source::{Location, Sources, Span};
+
+/// The lines of config files, in order, and what a server makes of them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Entries(pub(crate) Vec<ConfigEntry>);
+
+impl Entries {
+    /// Returns the line of a key, as RocketMQ reads it: the last one counts.
+    pub(crate) fn get(&self, key: &str) -> Option<&ConfigEntry> {
+        self.0.iter().rfind(|entry| entry.key.value == key)
+    }
+
+    /// Returns every value of a key: the file of each Pod can have another.
+    pub(crate) fn all(&self, key: &'static str) -> impl Iterator<Item = &Fact<String>> {
+        self.0.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
+    }
+
+    pub(crate) fn says(&self, key: &str) -> Option<&str> {
+        self.get(key).map(|entry| entry.value.trim())
+    }
+
+    pub(crate) fn number(&self, key: &str) -> Option<u32> {
+        self.says(key)?.parse().ok()
+    }
+
+    /// Returns the line that switches something on.
+    pub(crate) fn switch(&self, key: &str) -> Option<&ConfigEntry> {
+        self.get(key).filter(|entry| is_true(&entry.value))
+    }
+
+    pub(crate) fn is_on(&self, key: &str) -> bool {
+        self.switch(key).is_some()
+    }
+
+    /// Returns true when controllers or Raft say who is the master, and how many copies count.
+    pub(crate) fn is_elected(&self) -> bool {
+        ELECTING.iter().any(|key| self.is_on(key))
+    }
+}
+
+impl Deref for Entries {
+    type Target = [ConfigEntry];
+
+    fn deref(&self) -> &[ConfigEntry] {
+        &self.0
+    }
+}
+
+/// The keys that let brokers elect their master.
+pub(crate) const ELECTING: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
+
+/// Returns what the config files of a part set: those of several Pods say mostly the same.
+///
+/// Many charts mount a file that a script completes at the start of each Pod. What stands in it counts all the same, but for
+/// the places that the script fills.
+///
+/// # Errors
+///
+/// Why the file is not known, as a clause.
+pub(crate) fn entries(found: &Found, sources: &Sources, part: &Part) -> Known<Entries> {
+    let (files, is_template) = (part.likely_files(), matches!(part.config, Config::Unknown(_)));
+    if let (Config::Unknown(why), []) = (&part.config, files) {
+        return Err(why.clone());
+    }
+    let mut seen: BTreeSet<String> = BTreeSet::new();
+    let is_open = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
+    let all = files.iter().filter_map(|file| found.file(*file)).flat_map(|file| entries_of(sources, file));
+    let own = all.filter(|one| !is_open(&one.value) && seen.insert(format!("{}={}", *one.key, *one.value)));
+    Ok(Entries(own.collect()))
+}
+
+/// Returns what one config file sets.
+pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
+    let text = &file.text;
+    let lines = text.location.map(|whole| lines(sources, whole)).unwrap_or_default();
+    let entry = |(line, key, value): (usize, String, String)| {
+        let location = lines.get(line - 1).copied().or(text.location);
+        let place = Fact { location, section: None, ..text.with(()) };
+        ConfigEntry { key: place.with(key), value: place.with(value) }
+    };
+    file.lines().into_iter().map(entry).collect()
+}
+
+/// Translates offsets in the text of a config file to locations in the input that holds the file.
+pub(crate) struct Locator {
+    whole: Option<Location>,
+    /// Each line without its indentation: its offset in the text, and its location. Empty for a quoted scalar.
+    lines: Vec<(usize, Location)>,
+}
+
+impl Locator {
+    pub(crate) fn new(sources: &Sources, file: &ConfigText) -> Self {
+        let mut next = 0;
+        let starts = file.text.split_inclusive('\n').map(|line| {
+            next += line.len();
+            next - line.trim_start().len()
+        });
+        let located = file.text.location.map(|whole| lines(sources, whole)).unwrap_or_default();
+        // YAML has line breaks besides `\n`, with which the lines of the input are not those of the text.
+        let is_aligned = file.text.lines().zip(&located).all(|(line, at)| sources.slice(*at) == Some(line.trim()));
+        Self { whole: file.text.location, lines: starts.zip(located).filter(|_| is_aligned).collect() }
+    }
+
+    /// Returns the location of a line, counted from 1.
+    pub(crate) fn line(&self, number: usize) -> Option<Location> {
+        self.lines.get(number.saturating_sub(1)).or(self.lines.last()).map(|(_, line)| *line).or(self.whole)
+    }
+
+    /// Returns the location of a span of the text, up to the end of its first line.
+    pub(crate) fn span(&self, span: Span) -> Option<Location> {
+        let Range { start, end } = span.range();
+        let index = self.lines.partition_point(|(first, line)| first + line.span.range().len() < start);
+        let Some((first, line)) = self.lines.get(index).or(self.lines.last()) else { return self.whole };
+        let moved =
+            |offset: usize| (line.span.range().start + offset).saturating_sub(*first).min(line.span.range().end);
+        Some(Location { span: Span::new(moved(start), moved(end)), ..*line })
+    }
+}
+
+/// Returns the places of the lines of a text that is written line by line; nothing for any other.
+fn lines(sources: &Sources, whole: Location) -> Vec<Location> {
+    let Some(source) = sources.get(whole.source) else { return Vec::new() };
+    let is_file = whole.span.range() == (0..source.text.len());
+    let text = source.text.get(whole.span.range()).unwrap_or_default();
+    let (header, lines) = if is_file { ("|", text) } else { text.split_once('\n').unwrap_or_default() };
+    let mut next = whole.span.range().end - lines.len();
+    let place = |line: &str| {
+        let start = next + line.len() - line.trim_start().len();
+        next += line.len();
+        Location { source: whole.source, span: Span::new(start, start + line.trim().len()) }
+    };
+    if header.starts_with('|') { lines.split_inclusive('\n').map(place).collect() } else { Vec::new() }
+}

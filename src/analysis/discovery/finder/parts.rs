@@ -1,0 +1,115 @@
+//! Decides from the evidence which containers of a workload are parts of RocketMQ.
+
+use std::collections::BTreeSet;
+
+use super::{Candidate, sidecar};
+use crate::analysis::discovery::container::ToldConfig;
+use crate::analysis::discovery::evidence::{Evidence, Sign, Verdict, Weight, weigh};
+use crate::analysis::discovery::files::{Files, TellingFile};
+use crate::analysis::discovery::{Config, ConfigMap, Container, Part, Unsure, Workload};
+use crate::cluster::Role;
+use crate::diagnostic::{Sentence, say};
+
+/// Returns a workload with its parts, which refer to it as `index`.
+pub(super) fn recognise(
+    candidate: Candidate,
+    index: usize,
+    files: &Files<'_>,
+    unsure: &mut Vec<Unsure>,
+) -> (Workload, Vec<Part>) {
+    let Candidate { mut workload, containers, resource } = candidate;
+    if let Some(mut operated) = workload.operated.take() {
+        operated.environment.complete(&workload, files);
+        operated.memory.take_heap(operated.environment.heap_options(operated.role, operated.image.as_deref()));
+        workload.operated = Some(operated);
+    }
+    let mut parts = Vec::new();
+    if containers.is_empty()
+        && let Some(evidence) = resource
+    {
+        let config = Config::Unknown("the operator writes it".into());
+        let role = evidence.role.unwrap_or(Role::Broker);
+        let (evidence, mounted, can_read_mounted) = (vec![evidence], Vec::new(), false);
+        parts.push(Part {
+            role,
+            workload: index,
+            container: None,
+            evidence,
+            config,
+            mounted,
+            can_read_mounted,
+            program: None,
+        });
+    }
+    let excluded = sidecar::excluded_roles(&containers);
+    for (mut container, excluded) in containers.into_iter().zip(excluded) {
+        let mut evidence = std::mem::take(&mut container.evidence);
+        let mounted = files.mounted(&container, &workload);
+        evidence.extend(config_signs(&mounted, files.maps));
+        match weigh(&evidence) {
+            Verdict::Stranger => {}
+            Verdict::Unsure if container.start.is_idle => {}
+            Verdict::Roles(roles) if roles.iter().all(|role| excluded.contains(role)) => {}
+            Verdict::Unsure => unsure.push(Unsure {
+                identity: workload.identity.clone(),
+                template: workload.template.clone(),
+                container: container.name,
+                evidence,
+            }),
+            Verdict::Roles(roles) => {
+                container.complete(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
+                let part = |role| part(role, index, &container, &evidence, &workload, files);
+                let own = |role| mounted.iter().filter(move |(own, ..)| *own == role).map(|(_, file, _)| *file);
+                parts.extend(roles.into_iter().map(|role| Part { mounted: own(role).collect(), ..part(role) }));
+            }
+        }
+    }
+    (workload, parts)
+}
+
+fn part(
+    role: Role,
+    workload: usize,
+    container: &Container,
+    evidence: &[Evidence],
+    owner: &Workload,
+    files: &Files<'_>,
+) -> Part {
+    let program = container.start.programs.iter().position(|program| program.role == role);
+    let target = container.targets.get(program.unwrap_or_default());
+    let signs = evidence.iter().filter(|sign| sign.role.is_none_or(|own| own == role));
+    Part {
+        role,
+        workload,
+        container: Some(container.clone()),
+        evidence: signs.cloned().collect(),
+        config: target.map_or(Config::None, |target| files.read(target, owner)),
+        mounted: Vec::new(),
+        can_read_mounted: matches!(target, Some(ToldConfig::Unknown(_) | ToldConfig::Keys(_))),
+        program,
+    }
+}
+
+/// Returns a sign for the first file of each part.
+fn config_signs(mounted: &[&TellingFile], maps: &[ConfigMap]) -> Vec<Evidence> {
+    let mut roles = BTreeSet::new();
+    let first = mounted.iter().filter(|(role, ..)| roles.insert(*role));
+    first
+        .filter_map(|(role, file, keys)| {
+            let map = maps.get(file.map)?;
+            let entry = map.entries.get(file.entry)?;
+            let text = say!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, listed(keys));
+            let location = entry.text.location;
+            Some(Evidence { sign: Sign::Config, weight: Weight::Middling, role: Some(*role), text, location })
+        })
+        .collect()
+}
+
+/// Returns the first two of several keys.
+fn listed(keys: &[String]) -> Sentence {
+    match keys {
+        [one, two, rest @ ..] if !rest.is_empty() => say!("`{}`, `{}` and {} more", one, two, rest.len()),
+        [one, two] => say!("`{}` and `{}`", one, two),
+        _ => keys.join(", ").into(),
+    }
+}

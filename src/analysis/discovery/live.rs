@@ -1,0 +1,70 @@
+//! Pods and Nodes as the API server reports them.
+
+use super::workload::owner;
+use crate::analysis::survival::NodeStatus;
+use crate::k8s::documents::Object;
+use crate::yaml::{FieldPath, Node, Value};
+
+/// The Pods and Nodes of a stream.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Live {
+    pub(super) pods: Vec<LivePod>,
+    pub(super) nodes: Vec<NodeStatus>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct LivePod {
+    pub(super) namespace: Option<String>,
+    pub(super) name: String,
+    /// The kind and the name of its controller.
+    pub(super) owner: Option<(String, String)>,
+    pub(super) node: Option<String>,
+    /// Nothing if it has no status.
+    pub(super) is_ready: Option<bool>,
+}
+
+const DOMAINS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+
+impl Live {
+    pub(super) fn look(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
+        let at = |path: [&str; 2]| object.at(&FieldPath::from(path));
+        if identity.is_kind("", "Pod") {
+            let is_terminating = at(["metadata", "deletionTimestamp"]).is_some_and(|time| !time.is_blank());
+            self.pods.push(LivePod {
+                namespace: identity.namespace.clone(),
+                name: identity.name.clone(),
+                owner: owner(object),
+                node: at(["spec", "nodeName"]).and_then(Node::as_word).filter(|name| !name.is_empty()),
+                is_ready: if is_terminating { Some(false) } else { object.get("status").and_then(is_pod_ready) },
+            });
+        } else if identity.is_kind("", "Node") {
+            let label = |key: &&str| at(["metadata", "labels"])?.get(key)?.as_word();
+            self.nodes.push(NodeStatus {
+                name: identity.name.clone(),
+                domains: DOMAINS.iter().filter_map(label).collect(),
+                is_cordoned: at(["spec", "unschedulable"]).is_some_and(|flag| flag.value == Value::Bool(true)),
+                is_ready: object.get("status").and_then(ready_condition) != Some(false),
+            });
+        }
+    }
+}
+
+fn ready_condition(status: &Node) -> Option<bool> {
+    let is_ready = |condition: &&Node| condition.get("type").and_then(Node::as_str) == Some("Ready");
+    let value = status.items("conditions").iter().find(is_ready)?.get("status")?;
+    Some(value.as_str() == Some("True") || value.value == Value::Bool(true))
+}
+
+/// A Pod that was never scheduled has no `Ready` condition.
+fn is_pod_ready(status: &Node) -> Option<bool> {
+    let is_ready = |container: &Node| container.get("ready").is_some_and(|flag| flag.value == Value::Bool(true));
+    let by_phase = |phase| phase == "Running" && status.items("containerStatuses").iter().all(is_ready);
+    ready_condition(status).or_else(|| status.get("phase")?.as_str().map(by_phase))
+}
+
+/// Returns the owner of a Pod and, for a `ReplicaSet`, the Deployment after which it is named.
+pub(super) fn owners((kind, name): &(String, String)) -> impl Iterator<Item = (String, String)> {
+    let deployment = name.rsplit_once('-').filter(|_| kind == "ReplicaSet");
+    let deployment = deployment.map(|(name, _)| ("Deployment".to_owned(), name.to_owned()));
+    std::iter::once((kind.clone(), name.clone())).chain(deployment)
+}

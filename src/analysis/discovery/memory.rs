@@ -1,0 +1,57 @@
+//! The memory of a container, and what Java takes of it.
+
+use std::collections::BTreeMap;
+
+use super::container::fact;
+use crate::cluster::{Fact, Jvm, Memory, Resources};
+use crate::k8s::Quantity;
+use crate::yaml::{FieldPath, Mapping, Node, Value};
+
+impl Memory {
+    /// Reads what a container asks for and may have.
+    pub(super) fn of(node: &Node, path: &FieldPath) -> Self {
+        let amounts = |name: &str| {
+            let path = path.clone().key("resources").key(name);
+            amounts(node.get("resources").and_then(|resources| resources.get(name)), &path)
+        };
+        Self { resources: Resources { requests: amounts("requests"), limits: amounts("limits") }, jvm: None }
+    }
+
+    /// Takes the heap from the options of Java; later ones win.
+    pub(super) fn take_heap<'a>(&mut self, options: impl Iterator<Item = &'a Fact<String>>) {
+        let options: Vec<&Fact<String>> = options.collect();
+        let last = |name: &str| options.iter().rev().find_map(|text| Some(text.with(java_size(text, name)?)));
+        self.jvm = last("-Xmx").map(|heap| Jvm { heap, direct: last("-XX:MaxDirectMemorySize="), options: Vec::new() });
+    }
+}
+
+fn amounts(node: Option<&Node>, path: &FieldPath) -> BTreeMap<String, Fact<Quantity>> {
+    let mut amounts = BTreeMap::new();
+    for entry in node.and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter) {
+        let text = match &entry.value.value {
+            Value::String(text) => text.clone(),
+            Value::Int(number) => number.to_string(),
+            Value::Float(number) => number.to_string(),
+            _ => continue,
+        };
+        let Some(amount) = Quantity::parse(&text) else { continue };
+        let amount = fact(amount, &path.clone().key(entry.key.as_str()), &entry.value);
+        amounts.insert(entry.key.clone(), amount);
+    }
+    amounts
+}
+
+/// Reads the last size that a text gives behind an option, in bytes: `-Xmx4g`.
+pub fn java_size(text: &str, option: &str) -> Option<u64> {
+    let (_, behind) = text.rsplit_once(option)?;
+    let digits = behind.len() - behind.trim_start_matches(|c: char| c.is_ascii_digit()).len();
+    let (number, unit) = behind.split_at_checked(digits)?;
+    let shift = match unit.bytes().next().map(|unit| unit.to_ascii_lowercase()) {
+        Some(b'k') => 10,
+        Some(b'm') => 20,
+        Some(b'g') => 30,
+        Some(b't') => 40,
+        _ => 0,
+    };
+    number.parse::<u64>().ok()?.checked_mul(1 << shift)
+}

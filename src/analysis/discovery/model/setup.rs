@@ -1,0 +1,151 @@
+//! Manifests and their live status → [`Setup`].
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Lineup, Manifests};
+use crate::analysis::discovery::live::{self, LivePod};
+use crate::analysis::discovery::{Found, Workload};
+use crate::analysis::survival::{Assumption, Premise, Setup, Shortfall, Status};
+use crate::cluster::Role;
+use crate::cluster::model::Model;
+use crate::diagnostic::source::Sources;
+use crate::values::ServiceType;
+
+impl Setup {
+    /// Reads manifests. Unlike [`Model::of_manifests`], this also uses the status of Pods, workloads and Nodes.
+    ///
+    /// `clusters` lists the workloads of each independent cluster, if there are several.
+    pub(crate) fn of_manifests(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
+        let workloads = |role| found.parts.iter().filter(move |it| it.role == role).filter_map(|it| found.workload(it));
+        let mut setup = Self::from(Model::of_manifests(found, sources));
+        setup.has_coordinator = workloads(Role::Broker).all(|workload| found.has_coordinator(workload));
+        let has_node_port = |workload: &&Workload| {
+            found.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.word())
+        };
+        let exposed = workloads(Role::Proxy).filter(has_node_port).map(|workload| &workload.identity.name);
+        setup.assumptions.extend(Assumption::about(Premise::ProxyAddress, exposed));
+
+        let mut reader = Reader::new(found);
+        let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
+        for workload in found.workloads.iter().filter(|one| found.parts_of(one).any(|part| is_server(part.role))) {
+            reader.workload(workload);
+        }
+        rename(&mut setup.model, &reader.real_names);
+        for (workloads, mut model) in clusters.iter().zip(cluster_models(found, sources, clusters)) {
+            rename(&mut model, &reader.real_names);
+            setup
+                .clusters
+                .push((found.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
+        }
+        setup.status = reader.status;
+        setup
+    }
+}
+
+/// Returns one model for each sorted list of workload indexes.
+fn cluster_models(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
+    if clusters.is_empty() {
+        return Vec::new();
+    }
+    let manifests = Manifests { found, sources, lineup: Lineup::of(found) };
+    let parts = |workload: &usize| {
+        let first = |workload: usize| found.parts.partition_point(|part| part.workload < workload);
+        first(*workload)..first(workload + 1)
+    };
+    clusters.iter().map(|cluster| manifests.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
+}
+
+/// Namespace, kind and name.
+type Key = (Option<String>, String, String);
+
+struct Reader<'a> {
+    found: &'a Found,
+    /// Each Pod under its own name and under those of its owners.
+    pods: BTreeMap<Key, Vec<&'a LivePod>>,
+    unready_nodes: BTreeSet<&'a str>,
+    /// The real name of each Pod that the model only numbers, as it does those of a Deployment.
+    real_names: BTreeMap<String, String>,
+    seen: BTreeSet<String>,
+    status: Status,
+}
+
+impl<'a> Reader<'a> {
+    fn new(found: &'a Found) -> Self {
+        let mut pods: BTreeMap<Key, Vec<&LivePod>> = BTreeMap::new();
+        for pod in &found.live.pods {
+            for (kind, name) in pod.owner.iter().flat_map(live::owners).chain([("Pod".to_owned(), pod.name.clone())]) {
+                pods.entry((pod.namespace.clone(), kind, name)).or_default().push(pod);
+            }
+        }
+        let nodes = &found.live.nodes;
+        Self {
+            found,
+            pods,
+            unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect(),
+            real_names: BTreeMap::new(),
+            seen: BTreeSet::new(),
+            status: Status { nodes: nodes.clone(), ..Status::default() },
+        }
+    }
+
+    fn is_down(&self, pod: &LivePod) -> bool {
+        pod.is_ready == Some(false) || pod.node.as_deref().is_some_and(|node| self.unready_nodes.contains(node))
+    }
+
+    /// Returns the Pod object for each ordinal of a workload, where the input has one.
+    fn pods_of(&self, workload: &Workload) -> Vec<Option<&'a LivePod>> {
+        let identity = &workload.identity;
+        let get = |kind: &str, name| self.pods.get(&(identity.namespace.clone(), kind.to_owned(), name));
+        let ordinals = 0..workload.pods();
+        if workload.is_stateful() {
+            return ordinals.map(|ordinal| get("Pod", workload.pod_name(ordinal))?.last().copied()).collect();
+        }
+        // A Deployment can have surplus Pods, from a rolling update or an eviction. The ready ones count first.
+        let owned = get(&identity.kind, identity.name.clone()).into_iter().flatten().copied();
+        let (down, up): (Vec<&LivePod>, Vec<&LivePod>) = owned.partition(|pod| self.is_down(pod));
+        let mut owned = up.into_iter().chain(down);
+        ordinals.map(|_| owned.next()).collect()
+    }
+
+    fn workload(&mut self, workload: &Workload) {
+        let (mut candidates, mut accounted) = (Vec::new(), 0);
+        for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {
+            let numbered = workload.pod_name(ordinal);
+            // The model does not tell Pods of one name in two namespaces apart, so their nodes stay unknown.
+            let is_unique = self.seen.insert(numbered.clone());
+            let name = match pod.filter(|pod| is_unique && pod.name != numbered) {
+                Some(pod) => self.real_names.entry(numbered).or_insert_with(|| pod.name.clone()).clone(),
+                None => self.real_names.get(&numbered).cloned().unwrap_or(numbered),
+            };
+            match pod.and_then(|pod| pod.node.clone()).filter(|_| is_unique) {
+                Some(node) => self.status.placement.insert(name.clone(), node),
+                None => self.status.placement.remove(&name),
+            };
+            if pod.is_some_and(|pod| self.is_down(pod)) {
+                accounted += usize::from(pod.is_some_and(|pod| pod.is_ready == Some(false)));
+                self.status.unready.insert(name);
+            } else if pod.is_none_or(|pod| pod.is_ready.is_none()) {
+                candidates.push(name);
+            }
+        }
+        let Some(ready) = self.found.ready_replicas(workload) else { return };
+        let missing = usize::try_from(workload.count().saturating_sub(ready)).unwrap_or(usize::MAX);
+        let count = missing.saturating_sub(accounted);
+        if count >= candidates.len() {
+            self.status.unready.extend(candidates);
+        } else if count > 0 {
+            self.status.shortfalls.push(Shortfall { workload: workload.identity.name.clone(), candidates, count });
+        }
+    }
+}
+
+fn rename(model: &mut Model, real_names: &BTreeMap<String, String>) {
+    let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
+    let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
+    let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);
+    for pod in brokers.chain(controllers).chain(proxies).chain(&mut model.registries).flat_map(|team| &mut team.pods) {
+        if let Some(name) = real_names.get(pod) {
+            pod.clone_from(name);
+        }
+    }
+}

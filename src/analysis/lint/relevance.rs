@@ -1,0 +1,99 @@
+//! Whether a file that a directory search found is worth checking.
+
+use super::kind::{Left, is_accounts_file, is_config, is_config_map_without_kind, is_of_others, is_values_key};
+use crate::diagnostic::source::Sources;
+use crate::k8s::documents;
+use crate::values::Mode;
+use crate::yaml::{Mapping, Node, Value};
+
+/// What a text is to `lint`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Relevance {
+    /// It mentions RocketMQ, or looks like values of `rmq`.
+    RocketMq,
+    /// Manifests or templates that do not mention RocketMQ, but can belong to it, such as a Service.
+    Context,
+    /// Manifests that do not mention RocketMQ and are not valid YAML.
+    Invalid,
+    /// Nothing but comments.
+    Empty,
+    /// Anything else.
+    Unrelated,
+}
+
+/// Returns true for a file in a directory that is worth checking: one that mentions RocketMQ, values of `rmq`, or
+/// manifests that can belong to either.
+pub fn belongs(text: &str) -> bool {
+    matches!(relevance("", text), Relevance::RocketMq | Relevance::Context)
+}
+
+pub(crate) fn relevance(name: &str, text: &str) -> Relevance {
+    if text.trim().is_empty() {
+        return Relevance::Empty;
+    }
+    let has_settings = || documents::has_settings(text.as_bytes());
+    let is_named =
+        name.rsplit(['/', '\\']).next().is_some_and(|file| file.contains("proxy") || file.contains("broker"));
+    let is_config = || (is_named || has_settings()) && is_config(name, text);
+    if !documents::is_foreign(text.as_bytes()) || is_accounts_file(text) || is_config() {
+        return Relevance::RocketMq;
+    }
+    let has_objects = ["apiVersion", "kind"].iter().any(|key| text.contains(key));
+    if !has_objects && text.len() > crate::values::SIZE_LIMIT {
+        return Relevance::Unrelated;
+    }
+    let documents = documents::split(Sources::new().add("", ""), text).ok();
+    let read: Option<Vec<Node>> = documents.and_then(|all| all.iter().map(|document| document.skim().ok()).collect());
+    let is_values = |node: &Node| node.as_mapping().is_some_and(|fields| !fields.is_empty() && !is_of_others(fields));
+    match read {
+        Some(read) if read.iter().all(|node| node.value == Value::Null) => Relevance::Empty,
+        Some(read) if read.iter().any(documents::is_manifest) => Relevance::Context,
+        Some(_) if has_settings() && has_config_map_without_kind(text) => Relevance::RocketMq,
+        Some(read) if read.iter().any(is_values) => Relevance::RocketMq,
+        None if Left::of(text, None).is_some() => Relevance::Context,
+        None if has_values_keys(text) => Relevance::RocketMq,
+        None if has_objects => Relevance::Invalid,
+        _ => Relevance::Unrelated,
+    }
+}
+
+fn has_config_map_without_kind(text: &str) -> bool {
+    let documents = documents::split(Sources::new().add("", ""), text).unwrap_or_default();
+    documents.iter().any(|document| document.read().is_ok_and(|node| is_config_map_without_kind(&node)))
+}
+
+/// Returns true if most top-level keys of invalid YAML or JSON are fields of the values.
+fn has_values_keys(text: &str) -> bool {
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let lines = text.lines().filter(|line| !line.trim_start().starts_with('#') && line.contains([':', '：']));
+    let top = lines.clone().next().map_or(0, indent);
+    let keys = lines.filter(|line| indent(line) == top).filter_map(|line| line.split([':', '：']).next());
+    let keys: Vec<&str> = keys.map(|key| key.trim_matches(|edge: char| !edge.is_alphanumeric())).collect();
+    keys.iter().filter(|key| is_values_key(key)).count() * 2 > keys.len()
+}
+
+/// Returns true if values have a field that other charts do not, so that unknown keys in them are mistakes.
+pub(crate) fn has_signature(fields: &Mapping) -> bool {
+    /// Other RocketMQ charts have these too.
+    const COMMON: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
+    let mode = fields.get("mode").and_then(|entry| Mode::parse(entry.value.as_str()?));
+    mode.is_some_and(|mode| mode != Mode::Standalone)
+        || ["acceptKnownDataLoss", "topicsJob"].iter().any(|key| fields.get(key).is_some())
+        || has_only_values_keys(fields)
+            && ["broker", "namesrv"].iter().any(|key| fields.get(key).is_some())
+            && fields.iter().any(|entry| !COMMON.contains(&entry.key.as_str()))
+}
+
+fn has_only_values_keys(fields: &Mapping) -> bool {
+    fields.iter().all(|entry| is_values_key(&entry.key))
+}
+
+/// Returns true for values that may be either those of `rmq` with mistakes or those of another RocketMQ chart.
+#[cfg(feature = "cli")]
+pub(crate) fn is_ambiguous(text: &str) -> bool {
+    let documents = documents::split(Sources::new().add("", ""), text).unwrap_or_default();
+    let is_ambiguous = |fields: &Mapping| {
+        has_only_values_keys(fields) && ["broker", "namesrv", "external"].iter().any(|key| fields.get(key).is_some())
+    };
+    documents.iter().filter_map(|document| document.skim().ok()).any(|node| node.as_mapping().is_some_and(is_ambiguous))
+}

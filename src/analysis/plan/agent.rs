@@ -1,0 +1,141 @@
+//! The table for the agent of `rmq`: its ConfigMap, a new build of it, and the move from the scripts of earlier releases.
+
+use serde_json::Value;
+
+use super::comparison::{Pair, View};
+use super::diff::{Change, positional};
+use super::json::Lookup;
+use super::verdict::{Verdict, unknown};
+use crate::analysis::discovery::agent;
+use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, SCRIPTLESS_SUFFIX};
+use crate::diagnostic::say;
+use crate::k8s::digest;
+
+const SAME_WORK: &str = "the agent does the work of the scripts";
+
+/// The scripts in the ConfigMaps of earlier releases.
+const SCRIPTS: [&str; 6] = ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
+
+/// Identifies the script that the last release passed to the init container `join`.
+const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
+
+pub(super) fn is_config_map(object: &Value) -> bool {
+    object.at("kind") == "ConfigMap"
+        && object.at("immutable") == true
+        && object.annotation("rmq.dev/agent-sha256").is_some()
+        && object.at("binaryData").field(AGENT_JAR).is_string()
+}
+
+/// Assesses a file that differs between a ConfigMap with scripts and its successor; `None` for any other file.
+pub(super) fn script(pair: &Pair<'_>, file: &str) -> Option<Verdict> {
+    let [old, new] = [&pair.old, &pair.new].map(|view| view.object.identity.name.ends_with(SCRIPTLESS_SUFFIX));
+    (pair.is_rendered() && old != new && SCRIPTS.contains(&file)).then_some(Verdict::Harmless(SAME_WORK))
+}
+
+/// Assesses a path below the Pod spec of a server; `None` if the change is not about the agent.
+pub(super) fn pod(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    if !pair.is_rendered() {
+        return None;
+    }
+    let uses_agent = |view: &View<'_>| view.value.pod_spec().to_string().contains(AGENT_DIR);
+    let is_switched = || uses_agent(&pair.old) != uses_agent(&pair.new);
+    match path {
+        ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_switched() => match change.new.text("configMap.name")
+        {
+            Some(config_map) => volume(pair, config_map),
+            None => change.is_removal().then_some(Verdict::Harmless("the new Pods do not use the agent")),
+        },
+        ["volumes", name, "configMap", "name"] if name.starts_with(AGENT_VOLUME) => volume(pair, change.new.as_str()?),
+        [list @ ("containers" | "initContainers"), name, rest @ ..] => {
+            let [old, new] = [&pair.old, &pair.new]
+                .map(|view| view.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name));
+            let containers = [old?, new?];
+            let is_same_work = || replaces_script(containers, name, rest, change) && is_switched();
+            option(pair, rest, change).or_else(|| is_same_work().then_some(Verdict::Harmless(SAME_WORK)))
+        }
+        _ => None,
+    }
+}
+
+fn volume(pair: &Pair<'_>, config_map: &str) -> Option<Verdict> {
+    let Some(object) = pair.new.side.named("ConfigMap", config_map).next() else {
+        return Some(unknown(say!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
+    };
+    is_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
+}
+
+/// Assesses the options of the agent that follow from other changes.
+fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
+    match path {
+        ["args", "--copy-offsets"] => {
+            let [_, version] = pair.versions();
+            let is_unneeded = version.is_some_and(|version| !version.replicas_miss_positions());
+            (change.is_addition() || is_unneeded)
+                .then_some(Verdict::Harmless("replicas keep getting the consumer offsets"))
+        }
+        // The switch `election` of the coordinator sets it, and carries the effect.
+        ["args", option] if agent::jvm_option(option).is_some() => {
+            let is_broker = |value: &Value| {
+                matches!(
+                    value.as_str().and_then(|text| text.strip_prefix(option)),
+                    Some("=broker" | "=broker,election")
+                )
+            };
+            let elects = |view: &View<'_>| {
+                let mut containers = view.value.pod_spec().items("containers").iter();
+                containers.any(|container| match agent::arguments(words(container)) {
+                    Some(mut arguments) => arguments.nth(1).is_some_and(|off| !off.contains("election")),
+                    None => false,
+                })
+            };
+            (is_broker(change.old) && is_broker(change.new) && elects(&pair.old) != elects(&pair.new))
+                .then_some(Verdict::Covered)
+        }
+        _ => None,
+    }
+}
+
+/// Returns true if a change of a container only replaces a script with the agent, or the reverse.
+fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &Change<'_>) -> bool {
+    match path {
+        ["volumeMounts", directory] => directory.starts_with(AGENT_DIR),
+        ["args", option] if *option == "--copy-offsets" || agent::jvm_option(option).is_some() => true,
+        [.., "exec", "command"] => check(change.old).is_some() && check(change.old) == check(change.new),
+        ["command", "1"] => change.values().iter().flatten().all(|script| {
+            agent::file(script) == Some("run.sh") || ["/etc/rocketmq/coordinator.sh", "-c"].contains(&script.as_str())
+        }),
+        ["args", "0"] if name == "join" => {
+            let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
+            change.values().iter().all(|value| value.as_ref().is_some_and(is_known))
+        }
+        // A script started the proxy's JVM, so all positional arguments move.
+        ["args"] | ["args" | "command", _] if name == "proxy" => {
+            let [old, new] = containers.map(|container| {
+                let all = ["command", "args"].into_iter().flat_map(|list| positional(container.items(list)));
+                let all: Vec<&str> = all.collect();
+                all.strip_prefix(&["bash", "/etc/rocketmq/proxy.sh", "start"]).unwrap_or(&all).to_vec()
+            });
+            old == new && path.get(1).is_none_or(|key| key.parse::<usize>().is_ok())
+        }
+        _ => false,
+    }
+}
+
+pub(super) fn words(container: &Value) -> impl Iterator<Item = &str> {
+    container.items("command").iter().chain(container.items("args")).filter_map(Value::as_str)
+}
+
+/// Returns the check that the command of a probe or hook makes, by its name in `probe.sh`.
+fn check(command: &Value) -> Option<&str> {
+    let words: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
+    match words.as_slice() {
+        ["sh", "-c", "! cat /tmp/must-restart 2> /dev/null"] => Some("live"),
+        ["bash", script, check]
+            if ["/etc/rocketmq/broker.sh", "/etc/rocketmq/proxy.sh"].contains(script)
+                || agent::file(script) == Some("probe.sh") =>
+        {
+            Some(if *check == "ready" { "in-sync" } else { check })
+        }
+        _ => None,
+    }
+}

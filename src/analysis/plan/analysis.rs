@@ -1,0 +1,144 @@
+//! What `lint`, `survives` and `addresses` say about one side, reduced to what a comparison needs.
+
+use std::collections::BTreeMap;
+
+use super::findings::{Collector, Finding};
+use crate::analysis::connectivity::{self, BlockedConnection};
+use crate::analysis::discovery::{Found, Part, Workload};
+use crate::analysis::lint;
+use crate::analysis::lint::checks;
+use crate::analysis::survival::{self, Loss, Outcome};
+use crate::cluster::Role;
+use crate::cluster::model::Model;
+use crate::cluster::reach::{Position, Verdict};
+use crate::diagnostic::source::Sources;
+use crate::values::Mode;
+use crate::yaml::Node;
+
+#[derive(Clone, Default)]
+pub(super) struct Analysis {
+    pub(super) findings: Vec<Finding>,
+    /// What the failure of any one node does; `None` if the manifests do not determine it.
+    pub(super) node_failure: Option<Outcome>,
+    /// Whether clients can connect from each position.
+    pub(super) access: Vec<Access>,
+    /// The connections between components that NetworkPolicies deny.
+    pub(super) blocked: Vec<BlockedConnection>,
+    pub(super) groups: Vec<Group>,
+    /// The index in `groups`, by [`pod_key`].
+    membership: BTreeMap<String, usize>,
+    /// The same by Pod name alone, for lookups across sides: one side may omit its namespace.
+    by_pod: BTreeMap<String, usize>,
+    /// True for the topology, timers and coordinator with which docs/modes.md measured the pauses.
+    pub(super) is_measured: bool,
+    /// How many dashboards require no login.
+    pub(super) open_dashboards: usize,
+    pub(super) counts: Counts,
+}
+
+/// The size of a side, for allocating its lists at once.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Counts {
+    pub(super) objects: usize,
+    pub(super) workloads: usize,
+    pub(super) services: usize,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Access {
+    pub(super) position: Position,
+    pub(super) verdict: Verdict,
+    pub(super) is_unsure: bool,
+}
+
+/// Brokers that replicate the same messages.
+#[derive(Clone)]
+pub(super) struct Group {
+    pub(super) namespace: Option<String>,
+    /// The names of the Pods. Without elections, the first is the master.
+    pub(super) pods: Vec<String>,
+    pub(super) mode: Mode,
+    /// How many members must run for the group to accept messages.
+    pub(super) quorum: u32,
+}
+
+impl Group {
+    pub(super) fn size(&self) -> u32 {
+        u32::try_from(self.pods.len()).unwrap_or(u32::MAX)
+    }
+
+    pub(super) fn has_failover(&self) -> bool {
+        matches!(self.mode, Mode::Controller | Mode::Dledger)
+    }
+
+    /// Returns true if the group cannot accept messages without this Pod, however many replicas run.
+    pub(super) fn depends_on(&self, pod: &str) -> bool {
+        !self.has_failover() && self.pods.first().is_some_and(|master| master == pod)
+    }
+}
+
+fn pod_key(workload: &Workload, pod: &str) -> String {
+    format!("{}/{pod}", workload.identity.namespace.as_deref().unwrap_or(""))
+}
+
+impl Analysis {
+    /// `trees` holds one object per element.
+    pub(super) fn new(found: &Found, sources: &Sources, trees: Vec<Node>) -> Self {
+        let mut findings = Collector::default();
+        lint::for_each_finding(found, sources, &trees, &mut |finding| findings.add(&finding));
+        let reaches = connectivity::verdicts(found, &trees).into_iter().flatten();
+        let mut analysis = Self {
+            access: reaches
+                .map(|reach| Access { position: reach.position, verdict: reach.verdict, is_unsure: reach.is_unsure })
+                .collect(),
+            blocked: connectivity::blocked_connections(found, &trees),
+            counts: Counts { objects: trees.len(), workloads: found.workloads.len(), services: found.services.len() },
+            ..Self::default()
+        };
+        // The trees are the largest allocation, so they are freed before the model is built.
+        let starts: Vec<_> =
+            trees.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
+        let model = Model::of_manifests(found, sources);
+        checks::judge(&model).iter().for_each(|finding| findings.add(finding));
+        analysis.findings = findings.finish(&starts);
+        analysis.node_failure = survival::outcome(&model, &Loss::OneNode).ok();
+        let has_login =
+            |part: &Part| part.container.as_ref().is_none_or(|own| own.asks_for_login) || found.can_ask_for_login(part);
+        analysis.open_dashboards =
+            found.parts.iter().filter(|part| part.role == Role::Console && !has_login(part)).count();
+        let mut brokers =
+            found.parts.iter().filter(|part| part.role == Role::Broker).filter_map(|part| found.workload(part));
+        analysis.is_measured = survival::is_measured(&model) && brokers.all(|workload| found.has_coordinator(workload));
+        analysis.add_groups(found, &model);
+        analysis
+    }
+
+    fn add_groups(&mut self, found: &Found, model: &Model) {
+        let workloads =
+            found.parts.iter().filter(|part| part.role == Role::Broker).filter_map(|part| found.workload(part));
+        for (workload, brokers) in workloads.zip(&model.brokers) {
+            let (Ok(mode), Ok(acknowledged)) = (&brokers.mode, &brokers.acknowledged) else { continue };
+            for team in &brokers.teams {
+                self.membership.extend(team.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
+                self.by_pod.extend(team.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
+                let namespace = workload.identity.namespace.clone();
+                self.groups.push(Group { namespace, pods: team.pods.clone(), mode: *mode, quorum: acknowledged.needs });
+            }
+        }
+    }
+
+    /// Returns the broker group of a Pod whose workload is on the other side.
+    pub(super) fn counterpart(&self, workload: &Workload, pod: &str) -> Option<&Group> {
+        let index = match workload.identity.namespace {
+            None => self.by_pod.get(pod),
+            Some(_) => self.membership.get(&pod_key(workload, pod)).or_else(|| self.membership.get(&format!("/{pod}"))),
+        };
+        self.groups.get(*index?)
+    }
+
+    /// Returns the broker group of a Pod in the namespace of a workload, with its index.
+    pub(super) fn group(&self, workload: &Workload, pod: &str) -> Option<(usize, &Group)> {
+        let index = *self.membership.get(&pod_key(workload, pod))?;
+        Some((index, self.groups.get(index)?))
+    }
+}

@@ -1,0 +1,178 @@
+//! Pairs the objects of the two sides.
+
+use std::cell::OnceCell;
+
+use serde_json::Value;
+
+use super::config::WRITE;
+use super::diff::{self, Change};
+use super::live;
+use super::side::{Object, Side};
+use crate::analysis::discovery::{Entries, Image, Part, Workload, entries};
+use crate::cluster::Role;
+use crate::k8s::schema;
+use crate::rocketmq::Version;
+
+pub(super) struct Comparison<'a> {
+    pub(super) old: &'a Side<'a>,
+    pub(super) new: &'a Side<'a>,
+    requires_acl: OnceCell<[Option<bool>; 2]>,
+    has_writable_group: OnceCell<bool>,
+}
+
+/// One version of an object.
+pub(super) struct View<'a> {
+    pub(super) side: &'a Side<'a>,
+    pub(super) object: &'a Object,
+    pub(super) value: Value,
+}
+
+/// Both versions of an object.
+pub(super) struct Pair<'a> {
+    pub(super) sides: &'a Comparison<'a>,
+    pub(super) old: View<'a>,
+    pub(super) new: View<'a>,
+}
+
+impl<'a> Comparison<'a> {
+    pub(super) fn new(old: &'a Side<'a>, new: &'a Side<'a>) -> Self {
+        Self { old, new, requires_acl: OnceCell::new(), has_writable_group: OnceCell::new() }
+    }
+
+    /// Returns the new objects in the order in which they are applied, each with its old version.
+    pub(super) fn applied(&self) -> impl Iterator<Item = (Option<&'a Object>, &'a Object)> + use<'a> {
+        let (old, new) = (self.old, self.new);
+        let is_last = move |object: &&Object| {
+            new.counterpart(&object.identity)
+                .is_none_or(|last| std::ptr::eq(last, *object) || last.identity.namespace != object.identity.namespace)
+        };
+        new.objects.iter().filter(is_last).map(move |object| (old.counterpart(&object.identity), object))
+    }
+
+    pub(super) fn removed(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let new = self.new;
+        self.old.objects.iter().filter(move |object| new.counterpart(&object.identity).is_none())
+    }
+
+    /// Returns the new version of an old workload.
+    pub(super) fn successor(&self, old: &Workload) -> Option<&'a Workload> {
+        self.new.workload(self.new.counterpart(&old.identity)?)
+    }
+
+    /// Returns true if the live objects were listed without this kind, so that its old state is unknown.
+    pub(super) fn is_unlisted(&self, kind: &str) -> bool {
+        // Listing any workload almost always lists the others too, as `kubectl get all` does.
+        let is_in_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
+        self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_all && self.old.kinds.contains("Service"))
+    }
+
+    /// Returns true if some broker that can be a master has the write permission afterwards.
+    pub(super) fn has_writable_group(&self) -> bool {
+        let is_writable = |(workload, part): (&Workload, &Part)| {
+            let pod = workload.pod_name(0);
+            let can_be_master = self
+                .new
+                .analysis
+                .group(workload, &pod)
+                .is_some_and(|(_, group)| group.has_failover() || group.depends_on(&pod));
+            let permission =
+                |config: Entries| config.number("brokerPermission").is_none_or(|bits| u64::from(bits) & WRITE != 0);
+            can_be_master && entries(&self.new.found, self.new.sources, part).is_ok_and(permission)
+        };
+        *self.has_writable_group.get_or_init(|| self.new.servers(Role::Broker).any(is_writable))
+    }
+
+    /// Returns whether brokers require credentials afterwards, if that changes.
+    pub(super) fn acl_switch(&self) -> Option<bool> {
+        match *self.requires_acl.get_or_init(|| [self.old, self.new].map(requires_acl)) {
+            [Some(old), Some(new)] if old != new => Some(new),
+            _ => None,
+        }
+    }
+}
+
+/// Returns whether any broker authenticates clients; `None` if a config file that could enable it is unknown.
+fn requires_acl(side: &Side<'_>) -> Option<bool> {
+    let mut required = Some(false);
+    for (_, part) in side.servers(Role::Broker) {
+        let reads_acl_file = part.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
+        match entries(&side.found, side.sources, part) {
+            Ok(config) if config.is_on("authenticationEnabled") || (reads_acl_file && config.is_on("aclEnable")) => {
+                return Some(true);
+            }
+            Ok(_) => {}
+            Err(_) => required = None,
+        }
+    }
+    required
+}
+
+impl<'a> View<'a> {
+    pub(super) fn new(side: &'a Side<'a>, object: &'a Object) -> Self {
+        Self { side, object, value: object.value() }
+    }
+
+    pub(super) fn kind(&self) -> &'a str {
+        &self.object.identity.kind
+    }
+
+    pub(super) fn workload(&self) -> Option<&'a Workload> {
+        self.side.workload(self.object)
+    }
+
+    pub(super) fn parts(&self) -> impl Iterator<Item = &'a Part> + use<'a> {
+        self.side.found.parts_at(&self.object.place)
+    }
+
+    pub(super) fn part(&self, role: Role) -> Option<&'a Part> {
+        self.parts().find(|part| part.role == role)
+    }
+
+    /// Returns the component label, if `rmq` rendered the object.
+    pub(super) fn component(&self) -> Option<&str> {
+        self.side.component(&self.value)
+    }
+
+    /// Returns true for the dashboard, the exporter, the toolbox and their objects: no message passes through them.
+    pub(super) fn is_auxiliary(&self) -> bool {
+        let is_auxiliary = |part: &Part| matches!(part.role, Role::Console | Role::Exporter | Role::Toolbox);
+        match self.workload() {
+            Some(_) => self.parts().all(is_auxiliary),
+            None => matches!(self.component(), Some("console" | "metrics" | "toolbox" | "smoke-test")),
+        }
+    }
+}
+
+impl<'a> Pair<'a> {
+    pub(super) fn new(sides: &'a Comparison<'a>, old: &'a Object, new: &'a Object) -> Self {
+        Self { sides, old: View::new(sides.old, old), new: View::new(sides.new, new) }
+    }
+
+    /// Returns the fields that applying the new version changes.
+    pub(super) fn changes(&self) -> Vec<Change<'_>> {
+        let identity = &self.new.object.identity;
+        let is_built_in = schema::knows(&identity.api_version, &identity.kind)
+            || !identity.group().contains('.')
+            || identity.group().ends_with(".k8s.io");
+        let mut changes = diff::changes(&identity.kind, is_built_in, &self.old.value, &self.new.value);
+        live::retain_applied(&mut changes, &self.old.value, [self.sides.old.is_live, self.sides.new.is_live]);
+        changes
+    }
+
+    pub(super) fn workloads(&self) -> Option<[&'a Workload; 2]> {
+        Some([self.old.workload()?, self.new.workload()?])
+    }
+
+    pub(super) fn parts(&self, role: Role) -> Option<[&'a Part; 2]> {
+        Some([self.old.part(role)?, self.new.part(role)?])
+    }
+
+    pub(super) fn is_rendered(&self) -> bool {
+        self.old.component().is_some() && self.new.component().is_some()
+    }
+
+    /// Returns the RocketMQ versions of the first server in the Pods.
+    pub(super) fn versions(&self) -> [Option<Version>; 2] {
+        [&self.old, &self.new].map(|view| view.parts().next()?.image()?.version())
+    }
+}

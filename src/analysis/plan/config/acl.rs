@@ -1,0 +1,79 @@
+//! Assesses changed users in an ACL file.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::analysis::plan::comparison::Pair;
+use crate::analysis::plan::json::{Lookup, scalar};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if};
+use crate::analysis::plan::{Effect, Severity};
+use crate::diagnostic::say;
+use crate::diagnostic::source::Sources;
+use crate::k8s::documents;
+
+/// An ACL file in the format of `plain_acl.yml`.
+pub(super) struct AclFile {
+    /// The entries of `accounts`, by access key.
+    users: BTreeMap<String, Value>,
+    /// All other fields, such as the global IP allowlist.
+    rest: Value,
+}
+
+/// Parses an ACL file; `None` for any other text.
+pub(super) fn users(text: &str) -> Option<AclFile> {
+    let mut sources = Sources::new();
+    let file = sources.add("", text.contains("accounts").then_some(text)?);
+    let documents = documents::split(file, sources.text(file)).ok()?;
+    let [document] = documents.as_slice() else { return None };
+    let mut rest = serde_json::to_value(document.read().ok()?).ok()?;
+    let accounts = rest.as_object_mut()?.remove("accounts")?;
+    let mut users = BTreeMap::new();
+    for user in accounts.as_array().into_iter().flatten() {
+        users.insert(scalar(user.at("accessKey"))?, user.clone());
+    }
+    Some(AclFile { users, rest })
+}
+
+pub(super) fn compare(pair: &Pair<'_>, old: &AclFile, new: &AclFile) -> Vec<(String, Verdict)> {
+    // `rmq` imports the file into ACL 2.0, which never changes an existing user. ACL 1.0 reloads it.
+    let is_imported = pair.is_rendered();
+    // In ACL 1.0 an access key is half of a credential, so users are identified by their position.
+    let name = |(index, key): (usize, &String)| {
+        if is_imported { format!("user {key}") } else { format!("user #{}", index + 1) }
+    };
+    let stale = |message| Effect::new(Severity::Behind, message).guide("renew.md").into();
+    let mut verdicts = Vec::new();
+    for (index, (key, user)) in old.users.iter().enumerate() {
+        let (sign, verdict) = match new.users.get(key) {
+            Some(kept) if kept == user => continue,
+            Some(_) if is_imported => {
+                ('~', stale(say!("Changed rules do not take effect: brokers never change an existing ACL user")))
+            }
+            None if is_imported => {
+                ('-', stale(say!("Removed ACL users keep their access: brokers never delete a user")))
+            }
+            Some(_) => (
+                '~',
+                harmful(
+                    Severity::Clients,
+                    say!("The credentials or permissions of an ACL user change, which can lock out its clients"),
+                ),
+            ),
+            None => ('-', harmful(Severity::Clients, say!("An ACL user is removed, so its clients are rejected"))),
+        };
+        verdicts.push((format!("{sign} {}", name((index, key))), verdict));
+    }
+    for (index, (key, user)) in new.users.iter().enumerate().filter(|(_, (key, _))| !old.users.contains_key(*key)) {
+        // An IP allowlist admits clients without credentials.
+        let has_allowlist = user.text("whiteRemoteAddress").is_some_and(|addresses| !addresses.is_empty());
+        verdicts.push((
+            format!("+ {}", name((index, key))),
+            harmless_if(!has_allowlist, "existing users are not affected"),
+        ));
+    }
+    if old.rest != new.rest {
+        verdicts.push(("~ globalWhiteRemoteAddresses".to_owned(), UNKNOWN));
+    }
+    verdicts
+}

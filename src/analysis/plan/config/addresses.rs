@@ -1,0 +1,109 @@
+//! Assesses the addresses that servers dial or advertise.
+
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+use crate::analysis::plan::comparison::Comparison;
+use crate::analysis::plan::side::Side;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::diagnostic::say;
+
+fn list(addresses: &str) -> BTreeSet<&str> {
+    let mut list = BTreeSet::new();
+    list.extend(addresses.split(';').map(str::trim).filter(|address| !address.is_empty()));
+    list
+}
+
+/// Returns true if the host of an address is a Service in the manifests, or a Pod of one.
+fn is_own(side: &Side<'_>, address: &str) -> bool {
+    let host = address.split(':').next().unwrap_or(address);
+    host.split('.').take(2).any(|name| side.has("Service", name))
+}
+
+/// Returns the effect of names that move to another cluster domain.
+pub(super) fn domain_change(old: &str, new: &str) -> Option<Verdict> {
+    let [old, new] = [old, new].map(|names| {
+        names.split_once(".svc.")?.1.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
+    });
+    let (old, new) = old.zip(new).filter(|(old, new)| old != new)?;
+    let message = say!(
+        "Servers dial names in the domain `{}` instead of `{}`, and lose each other unless the cluster DNS serves both",
+        new,
+        old
+    );
+    Some(harmful(Severity::Stop, message))
+}
+
+/// Assesses a changed list of name servers.
+pub(in crate::analysis::plan) fn name_servers(sides: &Comparison<'_>, values: &[Option<String>; 2]) -> Verdict {
+    let [Some(old), Some(new)] = values else { return UNKNOWN };
+    if let Some(verdict) = domain_change(old, new) {
+        return verdict;
+    }
+    let (old, new) = (list(old), list(new));
+    let drops_foreign = old.difference(&new).any(|address| !is_own(sides.old, address));
+    let adds_foreign = new.difference(&old).any(|address| !is_own(sides.new, address));
+    match (drops_foreign, adds_foreign) {
+        _ if old.is_disjoint(&new) && (drops_foreign || adds_foreign || new.is_empty()) => harmful(
+            Severity::Stop,
+            say!("Every name server address changes: clients of the old name servers lose these brokers"),
+        ),
+        (true, _) => harmful(
+            Severity::Clients,
+            say!("Brokers no longer register with some name servers, whose clients lose these brokers"),
+        ),
+        (false, true) => Effect::new(
+            Severity::Small,
+            say!("Brokers also register with other name servers, whose clients start to use them"),
+        )
+        .guide("move.md")
+        .into(),
+        // `routing` reports the name servers that disappear.
+        (false, false) => harmless_if(!old.is_disjoint(&new), "the list still names this cluster's name servers"),
+    }
+}
+
+pub(super) fn controllers(sides: &Comparison<'_>, old: &str, new: &str) -> Verdict {
+    if let Some(verdict) = domain_change(old, new) {
+        return verdict;
+    }
+    let (old, new) = (list(old), list(new));
+    if old.is_disjoint(&new) {
+        return Effect::new(
+            Severity::Stop,
+            say!("Brokers switch to different controllers, which have none of their metadata and refuse them"),
+        )
+        .guide("move.md")
+        .into();
+    }
+    harmless_if(
+        new.difference(&old).all(|address| is_own(sides.new, address)),
+        "the list still names this cluster's controllers",
+    )
+}
+
+/// Assesses a changed `brokerIP1`.
+pub(super) fn advertised(old: &str, new: &str) -> Verdict {
+    if let Some(verdict) = domain_change(old, new) {
+        return verdict;
+    }
+    let [was_internal, is_internal] = [old, new].map(|host| host.contains(".svc"));
+    match () {
+        () if is_internal && !was_internal => harmful(
+            Severity::Stop,
+            say!("Brokers advertise names that only the cluster DNS resolves, so external clients lose them"),
+        ),
+        () if is_internal => unknown(say!("the new name must resolve to the same Pod")),
+        () if new.trim().parse::<IpAddr>().is_ok() => harmful(
+            Severity::Clients,
+            say!("Brokers advertise different addresses, which every client and broker must be able to reach"),
+        ),
+        () => Effect::new(
+            Severity::Stop,
+            say!("Brokers advertise different names: clients lose them until these names resolve"),
+        )
+        .help(say!("Add the entries from `rmq coredns` and `rmq hosts` first"))
+        .into(),
+    }
+}

@@ -1,0 +1,343 @@
+//! The table for the keys of broker.conf, namesrv.conf, controller.conf and rmq-proxy.json.
+//!
+//! Sources are given as classes of RocketMQ 5.5.0.
+
+use std::ops::RangeInclusive;
+
+use super::{Setting, addresses, raft};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
+use crate::analysis::plan::workload::{Context, Store, is_tls_switched};
+use crate::analysis::plan::{Effect, Severity};
+use crate::cluster::Role;
+use crate::diagnostic::{Sentence, say};
+use crate::rocketmq::timer::Timer;
+use crate::values::Mode;
+
+/// The bits of `brokerPermission`: `PermName`.
+const READ: u64 = 4;
+pub(in crate::analysis::plan) const WRITE: u64 = 2;
+
+/// Each thread that stores messages holds 4 MiB of direct memory, so only moderate pool sizes are known to be safe.
+const POOL_SIZES: RangeInclusive<u64> = 4..=64;
+
+impl Setting<'_> {
+    fn numbers(&self) -> Option<[u64; 2]> {
+        let [old, new] = self.values.each_ref().map(|value| value.as_deref()?.parse().ok());
+        Some([old?, new?])
+    }
+
+    /// Java reads every text other than `true` as false.
+    fn is_on(&self) -> bool {
+        self.new_value().is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    }
+
+    fn new_value(&self) -> Option<&str> {
+        self.values.last()?.as_deref()
+    }
+
+    fn is_raised(&self) -> bool {
+        self.numbers().is_some_and(|[old, new]| new > old)
+    }
+
+    /// Raising the number is harmless, and lowering it has an effect.
+    fn if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Sentence) -> Verdict {
+        match self.numbers() {
+            Some([old, new]) if new < old => harmful(severity, message(old, new)),
+            numbers => harmless_if(numbers.is_some(), "a higher value restricts nothing"),
+        }
+    }
+
+    /// Switching the feature on is harmless, and switching it off has an effect.
+    fn if_off(&self, severity: Severity, message: Sentence) -> Verdict {
+        if self.is_on() { Verdict::Harmless("it enables a feature") } else { harmful(severity, message) }
+    }
+}
+
+pub(super) fn verdict(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Verdict {
+    let of_role = match role {
+        Role::Broker => store(context, setting)
+            .or_else(|| timer_messages(context, setting))
+            .or_else(|| replication(context, setting))
+            .or_else(|| clients(context, setting)),
+        Role::Proxy => proxy(setting),
+        _ => None,
+    };
+    of_role.or_else(|| network(context, role, setting)).unwrap_or_else(|| tuning(context, setting))
+}
+
+/// Keys that determine how long messages are kept, and in which format.
+fn store(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+    Some(match setting.key {
+        "storePathRootDir" | "storePathCommitLog" if context.store == Store::Same => {
+            Verdict::Harmless("the directory on the volume is the same")
+        }
+        "storePathRootDir" | "storePathCommitLog" | "enableControllerMode" | "enableDLegerCommitLog" => {
+            covered_if(matches!(context.store, Store::Moved(_)))
+        }
+        // `MappedFileQueue.doLoad` fails on a file of another length.
+        "mappedFileSizeCommitLog" | "mappedFileSizeConsumeQueue" | "mappedFileSizeTimerLog" => Effect::new(
+            Severity::Stop,
+            say!("A restarted broker cannot load its store and exits at startup: the existing files have another size"),
+        )
+        .help(say!("Keep the current value: the file size of a store cannot change"))
+        .into(),
+        "storeType" => Effect::new(
+            Severity::Unread,
+            say!(
+                "The consume queues change their format and are not converted, so stored messages can become unreadable"
+            ),
+        )
+        .guide("move.md")
+        .into(),
+        "configManagerVersion" => {
+            unknown(say!("it changes the format in which topics and consumer offsets are stored"))
+        }
+        // `DefaultMessageStore.CleanCommitLogService` deletes by age and disk usage, not by consumer offset.
+        "fileReservedTime" => setting.if_lowered(Severity::Loss, |old, new| {
+            say!("Retention drops from {} to {} hours: older messages are deleted, even unconsumed ones", old, new)
+        }),
+        "diskSpaceCleanForciblyRatio" => match setting.numbers() {
+            Some([old, new]) if new < old => harmful(
+                Severity::Loss,
+                say!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
+            ),
+            _ => UNKNOWN,
+        },
+        "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only decides when expired files are deleted"),
+        // `ScheduleMessageService` delivers one queue per configured level.
+        "messageDelayLevel" => match setting
+            .values
+            .each_ref()
+            .map(|levels| levels.as_deref().map(|levels| levels.split_whitespace().count()))
+        {
+            [Some(old), Some(new)] if new < old => harmful(
+                Severity::Unread,
+                say!("Pending delayed messages and consumer retries above level {} are never delivered", new),
+            ),
+            _ => harmful(Severity::Clients, say!("Delay levels change their meaning, also for consumer retries")),
+        },
+        _ => return None,
+    })
+}
+
+/// Keys that determine whether timer messages are delivered.
+fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+    Some(match setting.key {
+        "timerWheelEnable" => setting
+            .if_off(Severity::Unread, say!("Pending timer messages are never delivered, and new ones are rejected")),
+        "timerStopEnqueue" if setting.is_on() => {
+            harmful(Severity::Unread, say!("New timer messages are stored but not delivered"))
+        }
+        "timerMaxDelaySec" => setting.if_lowered(Severity::Clients, |_, new| {
+            say!("Timer messages with a delay above {} seconds are rejected", new)
+        }),
+        "timerPrecisionMs" => unknown(say!("pending timer messages were scheduled with the old value")),
+        // Each entry of the timer log records whether it must be rolled, so pending messages are not affected.
+        "timerRollWindowSlot" if timer(context).is_some_and(Timer::rolls_in_time) => {
+            Verdict::Harmless("timer messages are rewritten before the retention deletes them")
+        }
+        "timerRollWindowSlot" => {
+            unknown(say!("a timer message is lost if both its delay and the roll window exceed the retention"))
+        }
+        "timerEnableRetryUntilSuccess" => setting.if_off(
+            Severity::Restart,
+            say!("Durability is weaker: timer messages that become due while the disk is full or stalls are discarded"),
+        ),
+        _ => return None,
+    })
+}
+
+/// Returns the new timer settings of the first broker.
+fn timer(context: &Context<'_>) -> Option<Timer> {
+    let new = &context.pair.new;
+    let file = *new.part(Role::Broker)?.likely_files().first()?;
+    Some(Timer::new(|key| new.side.found.setting(file, key)?.parse().ok()))
+}
+
+/// Keys that determine which group a broker belongs to, and when it acknowledges a message.
+fn replication(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+    let group = context.pair.new.side.analysis.group(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
+    let has_controllers = group.is_some_and(|group| group.mode == Mode::Controller);
+    let weaker = || {
+        say!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
+    };
+    Some(match (setting.key, setting.values.each_ref().map(Option::as_deref)) {
+        // The effect of a new mode is reported for the store.
+        (
+            "brokerId"
+            | "brokerRole"
+            | "controllerAddr"
+            | "haListenPort"
+            | "allAckInSyncStateSet"
+            | "inSyncReplicas"
+            | "minInSyncReplicas",
+            _,
+        ) if matches!(context.store, Store::Moved(_)) => Verdict::Covered,
+        ("brokerClusterName" | "brokerName", _) if has_controllers => harmful(
+            Severity::Stop,
+            say!(
+                "The first broker that restarts does not rejoin, and the rollout stalls: the controllers know it under its old cluster and broker name"
+            ),
+        ),
+        ("brokerName", _) => harmful(
+            Severity::Stop,
+            say!(
+                "The broker group is renamed: clients lose its queues, and replicas lose their master until all of them have restarted"
+            ),
+        ),
+        ("brokerClusterName", _) => harmful(
+            Severity::Clients,
+            say!("The cluster is renamed: proxies and tools that use the old name no longer find these brokers"),
+        ),
+        ("flushDiskType", [_, Some("SYNC_FLUSH")]) => Verdict::Harmless("messages are safer, and sending is slower"),
+        ("flushDiskType", [Some("SYNC_FLUSH"), _]) | ("brokerRole", [Some("SYNC_MASTER"), Some("ASYNC_MASTER")]) => {
+            harmful(Severity::Restart, weaker())
+        }
+        ("transientStorePoolEnable" | "enableAutoInSyncReplicas", _) if setting.is_on() => {
+            harmful(Severity::Restart, weaker())
+        }
+        ("allAckInSyncStateSet", _) if !setting.is_on() => harmful(Severity::Restart, weaker()),
+        ("inSyncReplicas" | "minInSyncReplicas", _) if !setting.is_raised() => {
+            setting.if_lowered(Severity::Restart, |_, _| weaker())
+        }
+        ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
+        | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {
+            Some(group) if group.quorum > group.size() => {
+                harmful(Severity::Stop, say!("Too few brokers remain in the group to acknowledge a message"))
+            }
+            group => harmless_if(group.is_some(), "the group has enough replicas"),
+        },
+        ("dLegerPeers", [Some(old), Some(new)]) => raft::brokers(old, new),
+        ("slaveReadEnable", _) => harmless_if(setting.is_on(), "consumers can also read from replicas"),
+        _ => return None,
+    })
+}
+
+/// Keys that determine what brokers accept from clients.
+fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
+    Some(match setting.key {
+        "brokerPermission" => match setting.numbers() {
+            Some([old, new]) if old & !new & READ != 0 => harmful(
+                Severity::Unread,
+                say!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
+            ),
+            Some([old, new]) if old & !new & WRITE != 0 && context.pair.sides.has_writable_group() => harmful(
+                Severity::Restart,
+                say!("These brokers become read-only; producers use other groups that have the topic"),
+            ),
+            Some([old, new]) if old & !new & WRITE != 0 => {
+                harmful(Severity::Stop, say!("These brokers become read-only and accept no messages"))
+            }
+            numbers => harmless_if(numbers.is_some(), "it removes no permission"),
+        },
+        "maxMessageSize" => max_message_size(setting),
+        "autoCreateTopicEnable" => {
+            setting.if_off(Severity::Clients, say!("Producers can no longer send to topics that do not exist yet"))
+        }
+        "autoCreateSubscriptionGroup" => {
+            setting.if_off(Severity::Clients, say!("Consumers can no longer use consumer groups that do not exist yet"))
+        }
+        "enablePropertyFilter" => {
+            setting.if_off(Severity::Clients, say!("Consumers that filter by SQL expressions are rejected"))
+        }
+        "traceTopicEnable" => setting.if_off(Severity::Clients, say!("Clients can no longer store message traces")),
+        "rejectTransactionMessage" if setting.is_on() => {
+            harmful(Severity::Clients, say!("Transactional messages are rejected"))
+        }
+        "defaultTopicQueueNums" => harmless_if(
+            setting.numbers().is_some_and(|[_, new]| new > 0),
+            "it only applies to topics that are created later",
+        ),
+        "transactionCheckMax" | "transactionTimeOut" => {
+            harmless_if(setting.is_raised(), "producers get more time to commit")
+        }
+        _ => return None,
+    })
+}
+
+fn max_message_size(setting: &Setting<'_>) -> Verdict {
+    /// Each sending thread allocates a direct buffer of this size: `MessageExtEncoder`.
+    const LARGEST_SAFE: u64 = 8 << 20;
+    match setting.numbers() {
+        Some([old, new]) if new > old.max(LARGEST_SAFE) => {
+            unknown(say!("each sending thread holds a buffer of this size in direct memory"))
+        }
+        _ => setting.if_lowered(Severity::Clients, |_, new| say!("Messages larger than {} bytes are rejected", new)),
+    }
+}
+
+fn proxy(setting: &Setting<'_>) -> Option<Verdict> {
+    Some(match setting.key {
+        "maxMessageSize" => max_message_size(setting),
+        "remotingAccessAddr" => harmful(
+            Severity::Clients,
+            say!("Proxies advertise a different address, which remoting clients must be able to reach"),
+        ),
+        _ => return None,
+    })
+}
+
+/// Keys with addresses and ports.
+fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<Verdict> {
+    let sides = context.pair.sides;
+
+    Some(match (setting.key, &setting.values) {
+        ("namesrvAddr", _) => addresses::name_servers(sides, &setting.values),
+        ("controllerAddr", [Some(old), Some(new)]) => addresses::controllers(sides, old, new),
+        ("controllerDLegerPeers", [Some(old), Some(new)]) => raft::controllers(old, new),
+        ("brokerIP1", [Some(old), Some(new)]) => addresses::advertised(old, new),
+        ("brokerIP2", [Some(old), Some(new)]) => addresses::domain_change(old, new).unwrap_or(UNKNOWN),
+        ("listenPort", _) if role == Role::Broker => Effect::new(
+            Severity::Clients,
+            say!("Brokers listen on a different port, which firewalls and NetworkPolicies must allow"),
+        )
+        .help(say!("The master restarts without a switchover, so sending pauses longer than usual"))
+        .into(),
+        // `rmq` derives it from `listenPort`.
+        ("haListenPort", _) => {
+            let [old, new] = [&context.pair.old, &context.pair.new]
+                .map(|view| view.side.found.setting(*view.part(role)?.likely_files().first()?, "listenPort"));
+            covered_if(context.pair.is_rendered() && old != new)
+        }
+        // The clients of a proxy's other port are not affected.
+        ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
+            if role == Role::Proxy { Severity::Clients } else { Severity::Stop },
+            say!("These servers listen on a different port: clients that use the old one lose them"),
+        ),
+        _ => return None,
+    })
+}
+
+/// Keys that all servers share, by the pattern of their names.
+fn tuning(context: &Context<'_>, setting: &Setting<'_>) -> Verdict {
+    let key = setting.key;
+    let is_rendered = context.pair.is_rendered();
+    let is_auth = ["authentication", "authorization"].iter().any(|prefix| key.starts_with(prefix))
+        || matches!(key, "aclEnable" | "migrateAuthFromV1Enabled" | "enableAclRpcHookForClusterMode");
+    let is_pool_size = |size: &str| size.parse().is_ok_and(|size| POOL_SIZES.contains(&size));
+    match key {
+        _ if is_auth => covered_if(context.pair.sides.acl_switch().is_some()),
+        // `rmq` sets them together with the JVM's TLS options.
+        _ if key.starts_with("tls") => covered_if(is_rendered && is_tls_switched(context.pair)),
+        "metricsExporterType"
+        | "metricsPromExporterHost"
+        | "metricsPromExporterPort"
+        | "metricsLabel"
+        | "metricsInDelta"
+        | "enableDetailStat" => Verdict::Harmless("it only affects metrics"),
+        _ if key.starts_with("enable") && key.ends_with("Metrics") => Verdict::Harmless("it only affects metrics"),
+        _ if key.ends_with("ThreadPoolNums") || key == "serverWorkerThreads" => {
+            harmless_if(setting.new_value().is_some_and(is_pool_size), "the pool has a moderate size")
+        }
+        _ if key.ends_with("QueueCapacity") || key.starts_with("waitTimeMillsIn") => {
+            harmless_if(setting.is_raised(), "fewer requests are rejected under load")
+        }
+        "osPageCacheBusyTimeOutMills" | "syncFlushTimeout" => {
+            harmless_if(setting.is_raised(), "fewer requests are rejected under load")
+        }
+        "useReentrantLockWhenPutMessage" | "transferMsgByHeap" | "useEpollNativeSelector" => {
+            Verdict::Harmless("it only affects performance")
+        }
+        _ => UNKNOWN,
+    }
+}

@@ -1,0 +1,261 @@
+//! Compares the config files that servers read, key by key.
+
+mod acl;
+mod addresses;
+mod keys;
+mod raft;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::comparison::{Pair, View};
+use super::diff::{Change, describe};
+use super::transition::Transition;
+use super::verdict::{UNKNOWN, Verdict, covered_if, harmful, unknown};
+use super::workload::Context;
+use super::{Severity, agent};
+use crate::analysis::discovery::volume::Volume;
+use crate::analysis::discovery::{Config, ConfigText, FileId, Image, Part};
+use crate::cluster::Role;
+use crate::diagnostic::redact::MASK;
+use crate::diagnostic::say;
+use crate::rocketmq::Version;
+use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, KeyType, Table, TableMatch, check_value, for_version};
+pub(super) use addresses::name_servers;
+pub(super) use keys::WRITE;
+
+/// Keys with text values that cannot hold a password.
+const PRINTABLE: [&str; 8] = [
+    "brokerClusterName",
+    "brokerIP1",
+    "brokerIP2",
+    "brokerName",
+    "deleteWhen",
+    "messageDelayLevel",
+    "storePathRootDir",
+    "storeType",
+];
+
+/// The files that one Pod's server reads before and after the change. `None` stands for RocketMQ's defaults.
+pub(super) struct FilePair<'a> {
+    parts: [&'a Part; 2],
+    files: [Option<&'a ConfigText>; 2],
+}
+
+/// A key whose effective value changes.
+struct Setting<'a> {
+    key: &'a str,
+    /// The old and new value; `None` if the key is unset and its default is not a constant.
+    values: [Option<String>; 2],
+}
+
+/// Pairs the config files of a workload's servers. Returns `None` if a file is unknown on either side.
+pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -> Option<Vec<FilePair<'a>>> {
+    record_renamed(pair, transition);
+    let [before, after] = pair.workloads()?;
+    let (mut pairs, mut compared) = (Vec::new(), Vec::new());
+    for new in pair.new.parts().filter(|part| file_kind(part.role).is_some()) {
+        let old = pair.old.part(new.role)?;
+        if [old, new].iter().any(|part| part.config != Config::None && part.likely_files().is_empty()) {
+            return None;
+        }
+        let [one, other] = [old, new].map(Part::likely_files);
+        // A single file serves every Pod. Otherwise each Pod has its own, in the order of the ordinals.
+        let count = if one.len() > 1 && other.len() > 1 {
+            one.len().min(other.len())
+        } else {
+            one.len().max(other.len()).max(1)
+        };
+        let pods = usize::try_from(before.pods().min(after.pods())).unwrap_or(usize::MAX);
+        let is_per_pod = [old, new].iter().all(|part| !matches!(part.config, Config::Unknown(_))) || pair.is_rendered();
+        if !is_per_pod && one.len() != other.len() {
+            return None;
+        }
+        for index in 0..if is_per_pod { count.min(pods.max(1)) } else { count } {
+            let file = |view: &View<'a>, ids: &[FileId]| view.side.found.file(*ids.get(index).or(ids.first())?);
+            pairs.push(FilePair { parts: [old, new], files: [file(&pair.old, one), file(&pair.new, other)] });
+        }
+        compared.push([one, other]);
+    }
+    for [old, new] in compared {
+        transition.retired.extend(old);
+        transition.compared.extend(new);
+    }
+    Some(pairs)
+}
+
+/// Returns the names of the old and new ConfigMap of each volume.
+fn mounted_maps<'a>(pair: &Pair<'a>) -> Vec<[&'a str; 2]> {
+    let Some([old, new]) = pair.workloads() else { return Vec::new() };
+    let mut before: BTreeMap<&str, &Volume> = BTreeMap::new();
+    before.extend(old.volumes.iter().map(|volume| (volume.name.as_str(), volume)));
+    let sources = new
+        .volumes
+        .iter()
+        .filter_map(|volume| Some(before.get(volume.name.as_str())?.config_maps().iter().zip(volume.config_maps())));
+    sources.flatten().map(|(old, new)| [old.name.as_str(), new.name.as_str()]).collect()
+}
+
+fn record_renamed(pair: &Pair<'_>, transition: &mut Transition<'_>) {
+    let Some([before, after]) = pair.workloads() else { return };
+    for [old, new] in mounted_maps(pair).into_iter().filter(|[old, new]| old != new) {
+        if let (Some(old), Some(new)) =
+            (pair.old.side.found.config_map(before, old), pair.new.side.found.config_map(after, new))
+        {
+            transition.renamed.insert(new.place.document, old.place.document);
+        }
+    }
+}
+
+/// Returns true if the old Pods would read the new config files, because the ConfigMaps keep their names.
+pub(super) fn is_updated_in_place(pair: &Pair<'_>) -> bool {
+    mounted_maps(pair).iter().all(|[old, new]| old == new)
+}
+
+fn file_kind(role: Role) -> Option<ConfigFile> {
+    match role {
+        Role::Broker => Some(ConfigFile::Broker),
+        Role::NameServer => Some(ConfigFile::NameServer),
+        Role::Controller => Some(ConfigFile::Controller),
+        Role::Proxy => Some(ConfigFile::Proxy),
+        Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => None,
+    }
+}
+
+/// Returns the verdict on every key that differs between the old and new files.
+pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(String, Verdict)> {
+    let (mut verdicts, mut seen) = (Vec::new(), BTreeSet::new());
+    for FilePair { parts, files } in pairs {
+        let [old, new] = files.map(|file| file.map(|file| &file.text.value));
+        if old == new {
+            continue;
+        }
+        let mut written: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
+        for (side, file) in files.iter().enumerate() {
+            for (_, key, value) in file.map(ConfigText::lines).into_iter().flatten() {
+                written.entry(key).or_default().get_mut(side).into_iter().for_each(|slot| *slot = Some(value.clone()));
+            }
+        }
+        written.retain(|_, [old, new]| old != new);
+        // Keys with nested values, and all keys of a malformed file, are not listed.
+        let [one, other] = [old, new].map(|text| {
+            text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
+        });
+        if [&one, &other].contains(&&Some(None)) || (written.is_empty() && one != other) {
+            verdicts.push((String::new(), unknown(say!("a config file cannot be compared key by key"))));
+        }
+        for (key, values) in written {
+            if seen.insert(format!("{key} {values:?}")) {
+                verdicts.push(setting(context, *parts, &key, values));
+            }
+        }
+    }
+    verdicts
+}
+
+fn setting(context: &Context<'_>, parts: [&Part; 2], key: &str, [old, new]: [Option<String>; 2]) -> (String, Verdict) {
+    let [_, part] = parts;
+    let lookup = |table: Table| table.key(file_kind(part.role)?, key);
+    let tables = parts.map(|part| part.image().and_then(Image::version).map(for_version));
+    let [before, after] = tables
+        .map(|table| table.and_then(TableMatch::table).map_or_else(|| Table::all().filter_map(lookup).last(), lookup));
+    let default =
+        |key: Option<Key>| if let DefaultValue::Value(text) = key?.default { Some(text.to_owned()) } else { None };
+    let is_set = new.is_some();
+    let values = [old.or_else(|| default(before)), new.or_else(|| default(after))];
+    let is_printable = |value: &&str| {
+        after.or(before).is_some_and(|known| match known.kind {
+            KeyType::String => PRINTABLE.contains(&key),
+            _ => check_value(&known, value).is_ok(),
+        })
+    };
+    let [old, new] = values.each_ref().map(|value| value.as_deref().map(|value| Some(value).filter(is_printable)));
+    // A line without a value may be a part of a password that was wrapped.
+    let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
+    let text = describe(if has_value || after.or(before).is_some() { key } else { MASK }, old, new);
+    let is_official = parts.iter().all(|part| part.image().is_some_and(Image::is_official));
+    let is_ignored = is_official
+        && before.or(after).is_none()
+        && tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
+    let [old, new] = &values;
+    let is_template = parts.iter().any(|part| matches!(part.config, Config::Unknown(_)));
+    let verdict = match () {
+        () if is_template && values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@'])) => {
+            unknown(say!("a script fills in this value"))
+        }
+        () if old.is_some() && old == new => Verdict::Harmless("the value is RocketMQ's default"),
+        () if is_ignored && !is_set => Verdict::Harmless("this RocketMQ version does not read the key"),
+        () if is_ignored => {
+            harmful(Severity::Behind, say!("This has no effect: this RocketMQ version does not read the key"))
+        }
+        () if context.pair.is_rendered() && (before.is_none() || after.is_none()) && before.or(after).is_some() => {
+            Verdict::Harmless("only one of the two RocketMQ versions has the key")
+        }
+        () => keys::verdict(context, part.role, &Setting { key, values }),
+    };
+    (text, verdict)
+}
+
+/// Assesses a changed file in a ConfigMap.
+pub(super) fn file(
+    pair: &Pair<'_>,
+    name: &str,
+    change: &Change<'_>,
+    transition: &Transition<'_>,
+) -> Vec<(String, Verdict)> {
+    if let Some(verdict) = agent::script(pair, name) {
+        return vec![(change.text(), verdict)];
+    }
+    let [old, new] = [&pair.old, &pair.new].map(|view| {
+        let (map, found) = view.side.found.config_map_at(&view.object.place)?;
+        Some(FileId { map, entry: found.entries.iter().position(|entry| entry.key == name)? })
+    });
+    // A file whose readers exist on one side only comes or goes with them.
+    let is_unpaired = |view: &View<'_>, other: &View<'_>, id| {
+        let mut readers = view.side.found.readers(id).filter_map(|part| view.side.found.workload(part)).peekable();
+        readers.peek().is_some() && readers.all(|reader| other.side.counterpart(&reader.identity).is_none())
+    };
+    let verdict = match (old, new) {
+        (_, Some(new)) if transition.compared.contains(&new) || is_unpaired(&pair.new, &pair.old, new) => {
+            Verdict::Covered
+        }
+        (Some(old), None) => covered_if(
+            transition.retired.contains(&old)
+                || is_unpaired(&pair.old, &pair.new, old)
+                || is_acl_file(pair, name)
+                || (is_coordinator_script(pair, name) && !is_needed(pair, name)),
+        ),
+        _ if name.contains("logback") && !change.is_removal() => Verdict::Harmless("it only configures logging"),
+        _ if is_acl_file(pair, name) => Verdict::Covered,
+        _ if is_coordinator_script(pair, name) && change.is_addition() => {
+            Verdict::Harmless("only new Pods run the script")
+        }
+        _ => match [change.old, change.new].map(|text| acl::users(text.as_str()?)) {
+            [Some(old), Some(new)] => return acl::compare(pair, &old, &new),
+            _ => UNKNOWN,
+        },
+    };
+    vec![(change.text(), verdict)]
+}
+
+/// Returns true for the list of users that `rmq` adds or removes when it switches ACL on or off.
+fn is_acl_file(pair: &Pair<'_>, name: &str) -> bool {
+    pair.is_rendered() && name == "users.yml" && pair.sides.acl_switch().is_some()
+}
+
+/// Only the manifests of earlier releases have these scripts.
+fn is_coordinator_script(pair: &Pair<'_>, name: &str) -> bool {
+    pair.is_rendered() && matches!(name, "coordinator.sh" | "positions.sh")
+}
+
+/// Returns true if the new Pods that mount a ConfigMap need a script of the coordinator.
+fn is_needed(pair: &Pair<'_>, script: &str) -> bool {
+    let side = pair.new.side;
+    side.found.mounting(&pair.new.object.identity).any(|workload| {
+        let has_coordinator =
+            side.objects.get(workload.place.document).is_some_and(|object| object.json.contains("coordinator.sh"));
+        let version = side.part(workload, Role::Broker).and_then(|part| part.image()?.version());
+        has_coordinator && (script == "coordinator.sh" || version.is_none_or(Version::replicas_miss_positions))
+    })
+}

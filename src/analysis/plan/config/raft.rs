@@ -1,0 +1,89 @@
+//! Assesses a changed list of Raft peers.
+//!
+//! DLedger has no membership change: each peer counts votes against the list that it read at startup. During a rollout,
+//! old and new peers therefore disagree about the quorum. The page of RMQ401 has what `cargo xtask e2e change` observed.
+
+use super::addresses::domain_change;
+use crate::analysis::plan::verdict::{Verdict, harmful, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::diagnostic::say;
+
+/// How a list of peers changes.
+enum Membership {
+    /// The same number of peers, with other ids or addresses.
+    Replaced,
+    /// The peers that stay keep a quorum of the old list, even while one of them restarts.
+    ShrunkSafely,
+    Shrunk,
+    /// The added peers, which have no data, are a minority.
+    Grown,
+    /// The added peers can elect a leader among themselves.
+    GrownByMajority,
+}
+
+fn membership(old: &str, new: &str) -> Membership {
+    let [old, new] =
+        [old, new].map(|peers| peers.split(';').map(str::trim).filter(|peer| !peer.is_empty()).collect::<Vec<_>>());
+    let (shorter, longer) = if old.len() < new.len() { (&old, &new) } else { (&new, &old) };
+    match () {
+        () if old.len() == new.len() || !longer.starts_with(shorter) => Membership::Replaced,
+        () if new.len() < old.len() && new.len() > old.len() / 2 + 1 => Membership::ShrunkSafely,
+        () if new.len() < old.len() => Membership::Shrunk,
+        () if new.len() - old.len() > new.len() / 2 => Membership::GrownByMajority,
+        () => Membership::Grown,
+    }
+}
+
+fn replaced(old: &str, new: &str) -> Verdict {
+    domain_change(old, new)
+        .unwrap_or_else(|| unknown(say!("old and new Raft peers may not find each other during the rollout")))
+}
+
+/// Assesses `dLegerPeers`.
+pub(super) fn brokers(old: &str, new: &str) -> Verdict {
+    let effect = match membership(old, new) {
+        Membership::Replaced => return replaced(old, new),
+        Membership::Shrunk => Effect::new(
+            Severity::Stop,
+            say!("Sending stops during the rollout: the remaining brokers lack the quorum of the old Raft group"),
+        ),
+        Membership::GrownByMajority => Effect::new(
+            Severity::Loss,
+            say!(
+                "Messages can be lost: the new, empty brokers are a Raft quorum and can elect a leader among themselves"
+            ),
+        ),
+        Membership::Grown | Membership::ShrunkSafely => Effect::new(
+            Severity::Stop,
+            say!(
+                "Raft membership changes, which DLedger does not support: old and new brokers disagree about the quorum during the rollout"
+            ),
+        ),
+    };
+    effect.guide("move.md").into()
+}
+
+/// Assesses `controllerDLegerPeers`.
+pub(super) fn controllers(old: &str, new: &str) -> Verdict {
+    match membership(old, new) {
+        Membership::Replaced => replaced(old, new),
+        Membership::Shrunk => harmful(
+            Severity::Stop,
+            say!(
+                "The controllers lose their quorum until the remaining ones restart, so no master can be elected meanwhile"
+            ),
+        ),
+        Membership::GrownByMajority => harmful(
+            Severity::Stop,
+            say!(
+                "The new, empty controllers elect a leader among themselves and lose the metadata of all brokers: the rollout stalls, and failover stops"
+            ),
+        ),
+        Membership::Grown | Membership::ShrunkSafely => harmful(
+            Severity::Restart,
+            say!(
+                "The controllers change their Raft peers by restarting: old and new ones disagree about the quorum until the rollout ends"
+            ),
+        ),
+    }
+}

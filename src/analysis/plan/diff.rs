@@ -1,0 +1,305 @@
+//! The fields in which two versions of an object differ.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::defaults::{default, is_free_form};
+use super::json::{ABSENT, Lookup, scalar};
+use crate::analysis::discovery::agent;
+use crate::diagnostic::redact::{self, Text, hide};
+use crate::k8s::Quantity;
+
+/// Fields whose presence matters even if they are empty.
+const SIGNIFICANT_IF_EMPTY: [&str; 5] =
+    ["emptyDir", "labelSelector", "namespaceSelector", "selector", "storageClassName"];
+
+/// Options whose value is the next argument.
+const OPTIONS_WITH_VALUE: [&str; 6] = ["-c", "-classpath", "-cp", "-n", "-pc", "-bc"];
+
+/// One segment of the path of a change.
+#[derive(Clone, Debug)]
+pub(super) struct Step<'a> {
+    /// A field name, or the key of a list item: its name if it has one, and otherwise its index.
+    pub(super) key: String,
+    /// For a list item, its old version.
+    pub(super) item: Option<&'a Value>,
+}
+
+/// One changed, added or removed field.
+#[derive(Clone, Debug)]
+pub(super) struct Change<'a> {
+    pub(super) steps: Vec<Step<'a>>,
+    pub(super) old: &'a Value,
+    pub(super) new: &'a Value,
+    /// The value that applies on the side where the field is absent.
+    default: Option<String>,
+    /// True if `old` and `new` are lists whose common items are in a different order.
+    pub(super) is_reordered: bool,
+    /// True for a built-in kind. The fields of other kinds can hold anything.
+    is_built_in: bool,
+}
+
+impl Change<'_> {
+    pub(super) fn path(&self) -> Vec<&str> {
+        self.steps.iter().map(|step| step.key.as_str()).collect()
+    }
+
+    pub(super) fn is_addition(&self) -> bool {
+        self.old.is_null()
+    }
+
+    pub(super) fn is_removal(&self) -> bool {
+        self.new.is_null()
+    }
+
+    /// Returns the effective old and new value of a scalar field.
+    pub(super) fn values(&self) -> [Option<String>; 2] {
+        [self.old, self.new].map(|value| if value.is_null() { self.default.clone() } else { scalar(value) })
+    }
+
+    /// Returns the old and new value of a number or quantity, in thousandths.
+    pub(super) fn amounts(&self) -> [Option<u64>; 2] {
+        self.values().map(|text| Some(Quantity::parse(&text?)?.milli()))
+    }
+
+    /// Returns true if the field is removed, or set to one of these values.
+    pub(super) fn is_one_of(&self, valid: &[&str]) -> bool {
+        self.is_removal() || self.new.as_str().is_some_and(|value| valid.contains(&value))
+    }
+
+    pub(super) fn is_raised(&self) -> bool {
+        matches!(self.amounts(), [Some(old), Some(new)] if new > old)
+    }
+
+    /// Returns true if the new list of scalars contains every item of the old one.
+    pub(super) fn is_superset(&self) -> bool {
+        let mut kept = BTreeSet::new();
+        kept.extend(self.new.as_array().into_iter().flatten().map(Value::to_string));
+        self.old.as_array().into_iter().flatten().all(|item| kept.contains(&item.to_string()))
+    }
+
+    /// Returns true if a value of the field is known not to be a secret.
+    fn is_printable(&self, value: &Value) -> bool {
+        if matches!(self.path().as_slice(), [.., "args" | "command", "-Xms" | "-Xmx" | "-XX:MaxDirectMemorySize"]) {
+            return value.as_str().is_some_and(|option| !option.contains(char::is_whitespace));
+        }
+        let fields: Vec<&str> = self.steps.iter().filter(|step| step.item.is_none()).map(|step| &*step.key).collect();
+        let is_known = match fields.as_slice() {
+            [.., map, _] if redact::is_public_map(map) => true,
+            [.., field] => redact::is_public_field(field) || value.is_number() || value.is_boolean(),
+            [] => false,
+        };
+        self.is_built_in && is_known && !fields.into_iter().any(redact::is_free_text)
+    }
+
+    /// Returns the change as one line, without secrets.
+    pub(super) fn text(&self) -> String {
+        let path = self.path();
+        let prefixes: [&[&str]; 3] = [&["spec", "template", "spec"], &["spec", "template"], &["spec"]];
+        let is_prefix = |prefix: &&&[&str]| path.len() > prefix.len() && path.starts_with(prefix);
+        let mut name = String::new();
+        for step in self.steps.iter().skip(prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len())) {
+            let (open, close) =
+                if step.item.is_some() { ("[", "]") } else { (if name.is_empty() { "" } else { "." }, "") };
+            name.extend([open, &step.key, close]);
+        }
+        let [old, new] = self.values();
+        let show = |text: Option<String>, value: &Value| match text {
+            Some(text) if value.is_null() || self.is_printable(value) => Some(Some(text)),
+            None if value.is_null() => None,
+            _ => Some(None),
+        };
+        describe(
+            &name,
+            show(old, self.old).as_ref().map(Option::as_deref),
+            show(new, self.new).as_ref().map(Option::as_deref),
+        )
+    }
+}
+
+/// Formats a change. Each side is absent (`None`), present but not printable (`Some(None)`), or a value.
+#[expect(clippy::option_option, reason = "the three cases are documented")]
+pub(super) fn describe(name: &str, old: Option<Option<&str>>, new: Option<Option<&str>>) -> String {
+    let is_secret = name.rsplit('.').next().is_some_and(|key| redact::is_name(key) && key != "secretName");
+    let show = |value: Option<&str>| value.filter(|_| !is_secret).map(|text| abbreviate(&hide(text, Text::Value)));
+    match (old.map(show), new.map(show)) {
+        (Some(Some(old)), Some(Some(new))) => format!("{name}: {old} → {new}"),
+        (None, Some(Some(new))) => format!("+ {name}: {new}"),
+        (Some(Some(old)), None) => format!("- {name}: {old}"),
+        (None, _) => format!("+ {name}"),
+        (_, None) => format!("- {name}"),
+        _ => format!("~ {name}"),
+    }
+}
+
+fn abbreviate(text: &str) -> String {
+    const MAX_CHARS: usize = 80;
+    let start: String = text.chars().take_while(|ch| *ch != '\n').take(MAX_CHARS).collect();
+    match start.len() {
+        0 if text.is_empty() => "\"\"".to_owned(),
+        length if length < text.len() => start + "…",
+        _ => start,
+    }
+}
+
+/// Returns the differences between two versions of an object. Only built-in kinds have known defaults.
+pub(super) fn changes<'a>(kind: &str, is_built_in: bool, old: &'a Value, new: &'a Value) -> Vec<Change<'a>> {
+    let mut differ = Differ { kind, is_built_in, steps: Vec::new(), changes: Vec::new() };
+    differ.compare([old, new], [&ABSENT; 2]);
+    differ.changes
+}
+
+struct Differ<'a, 'k> {
+    kind: &'k str,
+    is_built_in: bool,
+    steps: Vec<Step<'a>>,
+    changes: Vec<Change<'a>>,
+}
+
+impl<'a> Differ<'a, '_> {
+    fn compare(&mut self, [old, new]: [&'a Value; 2], parents: [&Value; 2]) {
+        if old == new {
+            return;
+        }
+        let is_one_sided = old.is_null() || new.is_null();
+        let is_atomic =
+            self.steps.last().is_some_and(|step| step.item.is_some() || SIGNIFICANT_IF_EMPTY.contains(&&*step.key));
+        match (old, new) {
+            _ if is_one_sided && is_atomic => self.push([old, new], None, false),
+            (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
+                let mut keys = BTreeSet::new();
+                keys.extend(
+                    [old, new].into_iter().filter_map(Value::as_object).flat_map(|map| map.keys().map(String::as_str)),
+                );
+                for key in keys {
+                    self.steps.push(Step { key: key.to_owned(), item: None });
+                    self.compare([old.field(key), new.field(key)], [old, new]);
+                    self.steps.pop();
+                }
+            }
+            (Value::Array(_) | Value::Null, Value::Array(_) | Value::Null) => self.compare_lists([old, new]),
+            _ => self.compare_scalars([old, new], parents),
+        }
+    }
+
+    fn compare_scalars(&mut self, [old, new]: [&'a Value; 2], [old_parent, new_parent]: [&Value; 2]) {
+        let path: Vec<&str> = self.steps.iter().map(|step| step.key.as_str()).collect();
+        let is_unset = |value: &Value| value.is_null() || (value.as_str() == Some("") && !is_free_form(&path));
+        let parent = if is_unset(old) { Some(old_parent) } else { is_unset(new).then_some(new_parent) };
+        let default = parent.filter(|_| self.is_built_in).and_then(|parent| default(self.kind, &path, parent));
+        let is_quantity =
+            matches!(path.as_slice(), [.., "requests" | "limits" | "capacity" | "hard", _] | [.., "sizeLimit"]);
+        let [one, other] = [old, new].map(|value| {
+            let text =
+                if is_unset(value) { default.clone() } else { scalar(value).or_else(|| Some(value.to_string())) };
+            let amount = text.as_deref().filter(|_| is_quantity).and_then(Quantity::parse);
+            amount.map(|amount| amount.milli().to_string()).or(text)
+        });
+        if one != other {
+            self.push([old, new], default, false);
+        }
+    }
+
+    fn compare_lists(&mut self, [old, new]: [&'a Value; 2]) {
+        let list = self.steps.last().map_or("", |step| &step.key);
+        // The command of a probe or hook is compared as a whole.
+        let is_command = matches!(list, "args" | "command") && self.steps.iter().all(|step| step.key != "exec");
+        let [before, after] = [old, new].map(|list| list.as_array().map_or(&[][..], Vec::as_slice));
+        if !is_command && !before.iter().chain(after).any(Value::is_object) {
+            if before != after {
+                self.push([old, new], None, false);
+            }
+            return;
+        }
+        let [before, after] =
+            [before, after].map(|items| if is_command { arguments(items) } else { keyed(list, items) });
+        let mut pairs: BTreeMap<&str, [&Value; 2]> = BTreeMap::new();
+        for (key, item) in &before {
+            pairs.insert(key, [item, &ABSENT]);
+        }
+        for (key, item) in &after {
+            let [_, new] = pairs.entry(key).or_insert([&ABSENT; 2]);
+            *new = item;
+        }
+        let is_common =
+            |key: &&String| pairs.get(key.as_str()).is_some_and(|[old, new]| !old.is_null() && !new.is_null());
+        if before.iter().map(|(key, _)| key).filter(is_common).ne(after.iter().map(|(key, _)| key).filter(is_common)) {
+            self.push([old, new], None, true);
+        }
+        for (key, [old, new]) in pairs {
+            self.steps.push(Step { key: key.to_owned(), item: Some(old) });
+            self.compare([old, new], [&ABSENT; 2]);
+            self.steps.pop();
+        }
+    }
+
+    fn push(&mut self, [old, new]: [&'a Value; 2], default: Option<String>, is_reordered: bool) {
+        self.changes.push(Change {
+            steps: self.steps.clone(),
+            old,
+            new,
+            default,
+            is_reordered,
+            is_built_in: self.is_built_in,
+        });
+    }
+}
+
+/// Returns the items of a list with the keys that identify them across versions.
+fn keyed<'a>(list: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
+    let key = |(index, item): (usize, &'a Value)| {
+        let name = match list {
+            "volumeMounts" => item.text("mountPath"),
+            "sources" => item.items("secret.items").first().and_then(|file| file.text("path")),
+            _ => item.text("name").or_else(|| item.text("metadata.name")),
+        };
+        (name.map_or_else(|| index.to_string(), str::to_owned), item)
+    };
+    numbered(items.iter().enumerate().map(key))
+}
+
+/// Returns command-line arguments, each keyed by its option or else by its position among the positional arguments.
+fn arguments(items: &[Value]) -> Vec<(String, &Value)> {
+    let (mut keyed, mut position, mut rest) = (Vec::new(), 0.., items.iter());
+    let mut is_secret = false;
+    while let Some(item) = rest.next() {
+        let text = item.as_str().unwrap_or("");
+        let value = if OPTIONS_WITH_VALUE.contains(&text) { rest.next() } else { None };
+        // What follows `--password` is a value, even if it looks like an option.
+        let name = option_name(text).filter(|_| !is_secret);
+        is_secret = text.starts_with('-') && !text.contains('=') && redact::is_name(text);
+        keyed.push(match (value, name) {
+            (Some(value), _) => (text.to_owned(), value),
+            (None, Some(name)) => (name.to_owned(), item),
+            (None, None) => (position.next().unwrap_or(usize::MAX).to_string(), item),
+        });
+    }
+    numbered(keyed.into_iter())
+}
+
+/// Returns the arguments that [`changes`] identifies by their position.
+pub(super) fn positional(items: &[Value]) -> impl Iterator<Item = &str> {
+    arguments(items).into_iter().filter(|(key, _)| key.parse::<usize>().is_ok()).filter_map(|(_, item)| item.as_str())
+}
+
+/// Returns a JVM option or long option without its value.
+pub(super) fn option_name(argument: &str) -> Option<&str> {
+    let sized = ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
+    let is_named = ["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix));
+    // The name is printed, so it ends before anything that can be a value.
+    let is_end =
+        |ch: char| !ch.is_ascii_alphanumeric() && !".+-_".contains(ch) && (ch != ':' || !argument.starts_with("-XX:"));
+    sized.or_else(|| agent::jvm_option(argument)).or_else(|| argument.split(is_end).next().filter(|_| is_named))
+}
+
+/// Makes repeated keys unique.
+fn numbered<'a>(items: impl Iterator<Item = (String, &'a Value)>) -> Vec<(String, &'a Value)> {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    let unique = |(key, item): (String, &'a Value)| {
+        let count = counts.entry(key.clone()).or_default();
+        *count += 1;
+        (if *count > 1 { format!("{key}#{count}") } else { key }, item)
+    };
+    items.map(unique).collect()
+}

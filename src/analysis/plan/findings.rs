@@ -1,0 +1,96 @@
+//! The lint findings of one side, reduced to what a comparison needs, and the severity of a new one.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::Severity;
+use crate::analysis::lint::checks;
+use crate::analysis::lint::{self, code};
+use crate::diagnostic::source::{Location, SourceId};
+use crate::diagnostic::{self, Code, Diagnostic, Sentence};
+
+/// A warning or error of lint.
+#[derive(Clone)]
+pub(super) struct Finding {
+    pub(super) code: Code,
+    pub(super) is_error: bool,
+    /// Shared, because large inputs repeat few messages.
+    pub(super) message: Arc<Sentence>,
+    /// The index of the object that contains it.
+    pub(super) object: Option<usize>,
+}
+
+impl Finding {
+    /// A warning is a risk for later. An error stops the cluster from working, unless its rule is known to mean something else.
+    pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
+        match self.code {
+            _ if !self.is_error => Severity::Behind,
+            code::REMOVED_API | code::SELECTOR_MISMATCH | code::OBJECT_REFUSED | checks::REQUEST_ABOVE_LIMIT => {
+                Severity::Refused
+            }
+            checks::CONSOLE_WITHOUT_LOGIN | code::DEFAULT_LOGIN => Severity::Stop,
+            _ if is_auxiliary => Severity::Behind,
+            checks::DLEDGER_MESSAGE_LOSS
+            | checks::STORAGE_EPHEMERAL
+            | code::STORE_SHARED
+            | code::UNCLEAN_MASTER
+            | checks::UNPROVEN_KEY => Severity::Loss,
+            checks::RAFT_GROUP_SIZE
+            | checks::COPIES_MISSING
+            | checks::VERSION_UNFIT
+            | code::SYNC_WAITS_FOR_NOBODY
+            | code::SHELL_IN_FRONT
+            | code::TIME_TO_STOP => Severity::Restart,
+            checks::UNKNOWN_KEY
+            | checks::BROKER_VALUE_TYPE
+            | checks::INEFFECTIVE_KEY
+            | code::IGNORED_WORD
+            | code::IGNORED_VARIABLE
+            | code::OVERRIDDEN_OPTION
+            | code::HOOK_FAILS
+            | code::METRICS_ADDRESS
+            | code::ACL_WITHOUT_EFFECT
+            | code::OBJECT_TWICE => Severity::Behind,
+            _ => Severity::Stop,
+        }
+    }
+}
+
+/// Reduces each diagnostic as it is reported.
+#[derive(Default)]
+pub(super) struct Collector {
+    /// An info has no finding, but it can be the cause of one.
+    reported: Vec<(Code, Option<Location>, Option<Finding>)>,
+    messages: BTreeSet<Arc<Sentence>>,
+}
+
+impl Collector {
+    pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
+        let Diagnostic { code, severity, location, .. } = *diagnostic;
+        let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|said| {
+            let shared = self.messages.get(said).map_or_else(|| Arc::new(said.clone()), Arc::clone);
+            self.messages.insert(Arc::clone(&shared));
+            shared
+        });
+        let is_error = severity == diagnostic::Severity::Error;
+        self.reported.push((code, location, message.map(|message| Finding { code, is_error, message, object: None })));
+    }
+
+    /// Returns the root causes, each once for its object. `starts` holds the position of each object in its file.
+    pub(super) fn finish(self, starts: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
+        let mut objects = BTreeMap::new();
+        objects.extend(starts.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
+        let mut is_cause = lint::is_root_cause(self.reported.iter().map(|(code, location, _)| (*code, *location)));
+        let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());
+        for (code, location, finding) in &self.reported {
+            let (true, Some(finding)) = (is_cause(*code, *location), finding) else { continue };
+            let before = location.and_then(|at| objects.range(..=(at.source, at.span.range().start)).next_back());
+            let object = before.map(|(_, index)| *index);
+            if seen.insert((code.number, object, finding.message.as_str())) {
+                findings.push(Finding { message: Arc::clone(&finding.message), object, ..*finding });
+            }
+        }
+        findings.shrink_to_fit();
+        findings
+    }
+}

@@ -1,0 +1,66 @@
+//! Reads the objects of manifests one by one, and removes the differences that have no meaning.
+
+use serde_json::Value;
+
+use crate::diagnostic::Diagnostics;
+use crate::diagnostic::source::{SourceId, Sources};
+use crate::k8s::documents::{self, Document, Identity};
+use crate::yaml::{self, Node};
+
+pub(super) fn for_each_object(
+    sources: &Sources,
+    files: &[SourceId],
+    visit: &mut dyn FnMut(&Document<'_>, Node),
+) -> Result<(), Diagnostics> {
+    for file in files {
+        for document in documents::split(*file, sources.text(*file))? {
+            for object in flatten(document.read()?) {
+                visit(&document, object);
+            }
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn remove_status(object: &mut Node) {
+    if let yaml::Value::Mapping(fields) = &mut object.value {
+        fields.remove("status");
+    }
+}
+
+/// Returns the objects of a document, which may be a list of lists, without copying them.
+fn flatten(document: Node) -> Vec<Node> {
+    let (mut objects, mut pending) = (Vec::new(), vec![document]);
+    while let Some(mut node) = pending.pop() {
+        let yaml::Value::Mapping(fields) = &mut node.value else { continue };
+        match fields.get_mut("items").map(|entry| &mut entry.value.value) {
+            Some(yaml::Value::Sequence(items)) => pending.extend(items.drain(..).rev()),
+            _ => objects.push(node),
+        }
+    }
+    objects
+}
+
+/// Returns an object as compact JSON, without its status.
+pub(super) fn comparable_json(identity: &Identity, mut object: Value) -> Box<str> {
+    object.as_object_mut().and_then(|fields| fields.remove("status"));
+    if identity.is_kind("", "Secret") {
+        decode_secret(&mut object);
+    }
+    object.to_string().as_str().into()
+}
+
+/// Moves `data` to `stringData`, so that both spellings of a Secret compare equal.
+fn decode_secret(secret: &mut Value) {
+    let Some(fields) = secret.as_object_mut() else { return };
+    let mut take =
+        |key: &str| if let Some(Value::Object(map)) = fields.remove(key) { map } else { serde_json::Map::new() };
+    let (mut data, plain) = (take("data"), take("stringData"));
+    for value in data.values_mut() {
+        if let Some(text) = value.as_str().and_then(yaml::base64).and_then(|bytes| String::from_utf8(bytes).ok()) {
+            *value = text.into();
+        }
+    }
+    data.extend(plain);
+    fields.insert("stringData".to_owned(), data.into());
+}

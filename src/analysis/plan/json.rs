@@ -1,0 +1,95 @@
+//! Lookups in Kubernetes objects as JSON, in which an absent field is `null`.
+
+use serde_json::Value;
+
+use crate::analysis::discovery::{Expression, Labels, Selector};
+
+pub(super) static ABSENT: Value = Value::Null;
+
+pub(super) trait Lookup {
+    /// Returns the field at a dot-separated path.
+    fn at(&self, path: &str) -> &Value;
+
+    /// Returns the value of a key, which may contain dots.
+    fn field(&self, key: &str) -> &Value;
+
+    /// Returns the items of the list at a path.
+    fn items(&self, path: &str) -> &[Value] {
+        self.at(path).as_array().map_or(&[], Vec::as_slice)
+    }
+
+    fn text(&self, path: &str) -> Option<&str> {
+        self.at(path).as_str()
+    }
+
+    /// Returns an annotation of an object.
+    fn annotation(&self, key: &str) -> Option<&str> {
+        self.at("metadata.annotations").field(key).as_str()
+    }
+
+    /// Returns the Pod spec of a workload or of a bare Pod.
+    fn pod_spec(&self) -> &Value {
+        self.at(if self.text("kind") == Some("Pod") { "spec" } else { "spec.template.spec" })
+    }
+}
+
+impl Lookup for Value {
+    fn at(&self, path: &str) -> &Value {
+        path.split('.').fold(self, Self::field)
+    }
+
+    fn field(&self, key: &str) -> &Value {
+        self.get(key).unwrap_or(&ABSENT)
+    }
+}
+
+/// Returns a string, number or boolean as text.
+pub(super) fn scalar(value: &Value) -> Option<String> {
+    match value {
+        Value::String(text) => Some(text.clone()),
+        Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
+        Value::Null | Value::Array(_) | Value::Object(_) => None,
+    }
+}
+
+pub(super) fn count(value: &Value) -> Option<u32> {
+    u32::try_from(value.as_u64()?).ok()
+}
+
+/// Resolves a number or a percentage of `total`. Kubernetes rounds some fields up and others down.
+pub(super) fn share(value: &Value, total: u32, rounds_up: bool) -> Option<u32> {
+    let Some(text) = value.as_str() else { return count(value) };
+    let hundredths = text.strip_suffix('%')?.parse::<u32>().ok()?.checked_mul(total)?;
+    Some(if rounds_up { hundredths.div_ceil(100) } else { hundredths / 100 })
+}
+
+/// Calls `visit` with the key and value of every field, at any depth.
+pub(super) fn walk<'a>(value: &'a Value, visit: &mut dyn FnMut(&'a str, &'a Value)) {
+    for item in value.as_array().into_iter().flatten() {
+        walk(item, visit);
+    }
+    for (key, field) in value.as_object().into_iter().flatten() {
+        visit(key, field);
+        walk(field, visit);
+    }
+}
+
+pub(super) fn labels(value: &Value) -> Labels {
+    let mut labels = Labels::new();
+    labels
+        .extend(value.as_object().into_iter().flatten().filter_map(|(key, value)| Some((key.clone(), scalar(value)?))));
+    labels
+}
+
+/// Reads a Kubernetes `LabelSelector`.
+pub(super) fn selector(value: &Value) -> Selector {
+    let expression = |rule: &Value| {
+        Some(Expression {
+            key: rule.text("key")?.to_owned(),
+            operator: rule.text("operator")?.to_owned(),
+            values: rule.items("values").iter().filter_map(scalar).collect(),
+        })
+    };
+    let expressions = value.items("matchExpressions").iter().filter_map(expression).collect();
+    Selector { labels: labels(value.at("matchLabels")), expressions }
+}

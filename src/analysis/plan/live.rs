@@ -1,0 +1,252 @@
+//! Objects read from an API server: their status, and the fields that an apply does not touch.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::diff::{Change, Step};
+use super::json::{Lookup, count, scalar};
+use crate::k8s::Quantity;
+use crate::k8s::documents::Identity;
+
+const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// Prefixes of labels and annotations that controllers and tools add to live objects.
+const FOREIGN_KEYS: [&str; 18] = [
+    "argocd.argoproj.io/tracking-id",
+    "batch.kubernetes.io/",
+    "cattle.io/",
+    "cloud.google.com/neg",
+    "controller-uid",
+    "field.cattle.io/",
+    "helm.toolkit.fluxcd.io/",
+    "job-name",
+    "kubectl.kubernetes.io/last-applied-configuration",
+    "kubectl.kubernetes.io/restartedAt",
+    "kubesphere.io/restartedAt",
+    "kustomize.toolkit.fluxcd.io/name",
+    "meta.helm.sh/",
+    "metallb.io/ip-allocated-from-pool",
+    "metallb.universe.tf/ip-allocated-from-pool",
+    "networking.gke.io/backend-service",
+    "reloader.stakater.com/last-reloaded-from",
+    "service.kubernetes.io/",
+];
+
+/// The state of a running cluster.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Status {
+    /// The number of ready Pods of each workload that reports it.
+    ready: BTreeMap<Identity, u32>,
+    /// The workloads whose Pods do not all have the current template.
+    outdated: BTreeSet<Identity>,
+    /// The node of each Pod, by Pod name.
+    pub(super) placement: BTreeMap<String, String>,
+    pub(super) cordoned: BTreeSet<String>,
+    /// How many nodes accept new Pods.
+    pub(super) schedulable: u32,
+    /// The most CPU and memory that any node can allocate, in thousandths.
+    pub(super) allocatable: BTreeMap<String, u64>,
+    /// The Service that holds each node port.
+    pub(super) node_ports: BTreeMap<u32, Identity>,
+}
+
+impl Status {
+    pub(super) fn observe(&mut self, identity: &Identity, object: &Value) {
+        match identity.kind.as_str() {
+            "Node" if object.at("spec.unschedulable") == true => drop(self.cordoned.insert(identity.name.clone())),
+            "Node" => {
+                self.schedulable += 1;
+                for (resource, amount) in object.at("status.allocatable").as_object().into_iter().flatten() {
+                    let amount = scalar(amount).as_deref().and_then(Quantity::parse).map_or(0, |amount| amount.milli());
+                    let most = self.allocatable.entry(resource.clone()).or_default();
+                    *most = amount.max(*most);
+                }
+            }
+            "Pod" => {
+                self.placement
+                    .extend(object.text("spec.nodeName").map(|node| (identity.name.clone(), node.to_owned())));
+            }
+            "Service" => {
+                let ports = object.items("spec.ports").iter().filter_map(|port| count(port.at("nodePort")));
+                self.node_ports.extend(ports.map(|port| (port, identity.clone())));
+            }
+            "StatefulSet" | "Deployment" => {
+                // The API server omits `readyReplicas` when it is 0.
+                let has_pods = count(object.at("status.replicas")).is_some_and(|pods| pods > 0);
+                let ready = count(object.at("status.readyReplicas")).or(has_pods.then_some(0));
+                self.ready.extend(ready.map(|ready| (identity.clone(), ready)));
+                if object.at("status.currentRevision") != object.at("status.updateRevision") {
+                    self.outdated.insert(identity.clone());
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns how many of a workload's Pods are reported as not ready.
+    pub(super) fn unready(&self, workload: &Identity, replicas: u32) -> u32 {
+        self.ready.get(workload).map_or(0, |ready| replicas.saturating_sub(*ready))
+    }
+
+    /// Returns true if the status shows that no Pod of the workload is waiting for an update.
+    pub(super) fn is_up_to_date(&self, workload: &Identity) -> bool {
+        self.ready.contains_key(workload) && !self.outdated.contains(workload)
+    }
+}
+
+/// Returns true for an object that a controller created and that no apply touches.
+pub(super) fn is_generated(kind: &str, object: &Value, is_live: bool) -> bool {
+    match kind {
+        "Pod" | "ReplicaSet" | "Job" | "Secret" => !object.items("metadata.ownerReferences").is_empty(),
+        "ControllerRevision" | "Endpoints" | "EndpointSlice" | "Event" | "Node" => is_live,
+        "PersistentVolume" => object.annotation("pv.kubernetes.io/provisioned-by").is_some(),
+        _ => false,
+    }
+}
+
+/// Returns true if a live object carries the mark of kubectl, Helm, Argo CD or Flux.
+pub(super) fn was_applied(object: &Value) -> bool {
+    let marks = [LAST_APPLIED, "meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id"];
+    let is_apply = |entry: &Value| entry.text("operation") == Some("Apply");
+    marks.iter().any(|mark| object.annotation(mark).is_some())
+        || object.items("metadata.managedFields").iter().any(is_apply)
+        || !object.at("metadata.labels").field("kustomize.toolkit.fluxcd.io/name").is_null()
+}
+
+/// Removes the differences that are not changes: fields of the API server, and fields of other managers.
+pub(super) fn retain_applied(changes: &mut Vec<Change<'_>>, old: &Value, [is_old_live, is_new_live]: [bool; 2]) {
+    let kind = old.text("kind").unwrap_or("");
+    let owner = Owner::new(old);
+    changes.retain(|change| {
+        let path = change.path();
+        let is_only_live = if change.is_removal() { is_old_live } else { change.is_addition() && is_new_live };
+        let is_helm = matches!(path.as_slice(), ["metadata", "labels", "app.kubernetes.io/managed-by"])
+            && [change.old, change.new].iter().any(|value| *value == "Helm")
+            && (is_old_live || is_new_live);
+        // The API server returns its preferred version, whichever one was applied.
+        let is_converted = path == ["apiVersion"] && (is_old_live || is_new_live);
+        let is_ignored =
+            is_server_field(&path) || is_helm || is_converted || (is_only_live && is_assigned(kind, &path, change));
+        !is_ignored
+            && (!is_only_live
+                || (change.is_removal() && owner.owns(old, change))
+                || change.is_addition() && !is_foreign(old, &path))
+    });
+}
+
+fn is_server_field(path: &[&str]) -> bool {
+    matches!(
+        path,
+        ["metadata", "uid" | "resourceVersion" | "generation" | "selfLink" | "namespace" | "managedFields", ..]
+            | [
+                "metadata",
+                "annotations",
+                LAST_APPLIED | "deployment.kubernetes.io/revision" | "deprecated.daemonset.template.generation"
+            ]
+            | [.., "metadata", "creationTimestamp"]
+            | ["spec", "volumeClaimTemplates", _, "status", ..]
+            | ["spec", "claimRef", "uid" | "resourceVersion"]
+    )
+}
+
+/// Returns true for a field that the API server or a controller assigns if the manifest omits it.
+fn is_assigned(kind: &str, path: &[&str], change: &Change<'_>) -> bool {
+    match (kind, path) {
+        ("Service", ["spec", "clusterIP"]) => change.old != "None" && change.new != "None",
+        (_, ["metadata", "finalizers" | "ownerReferences", ..])
+        | (
+            "Service",
+            ["spec", "clusterIPs" | "ipFamilies" | "ipFamilyPolicy" | "healthCheckNodePort" | "loadBalancerClass"]
+            | ["spec", "ports", _, "nodePort"],
+        )
+        | ("PersistentVolumeClaim", ["spec", "volumeName" | "storageClassName"])
+        | ("PersistentVolume", ["spec", "claimRef", ..])
+        | ("ServiceAccount", ["secrets" | "imagePullSecrets", ..])
+        | ("NetworkPolicy", ["spec", "policyTypes"])
+        | ("Ingress", ["spec", "ingressClassName"])
+        | ("Namespace", ["spec", "finalizers"])
+        | ("Job", ["spec", "selector", ..]) => true,
+        ("PodMonitor" | "ServiceMonitor", [.., "action"]) => change.old == "replace" || change.new == "replace",
+        ("Job", ["spec", "template", "metadata", "labels", key]) => is_foreign_key(key),
+        _ => false,
+    }
+}
+
+fn is_foreign_key(key: &str) -> bool {
+    FOREIGN_KEYS.iter().any(|prefix| key.starts_with(prefix))
+}
+
+/// Decides, without ownership records, whether a field that only the live object has belongs to another manager.
+fn is_foreign(object: &Value, path: &[&str]) -> bool {
+    // Annotations configure load balancers and ingress controllers, so their removal must be reported.
+    let is_configured = object.text("spec.type") == Some("LoadBalancer") || object.text("kind") == Some("Ingress");
+    match path {
+        ["metadata", "annotations", key] if is_configured => is_foreign_key(key),
+        ["metadata", ..] | ["spec", "replicas"] => true,
+        [.., "metadata", "labels" | "annotations", key] => is_foreign_key(key),
+        _ => false,
+    }
+}
+
+/// The record of the fields that the last apply set. The next apply removes only those.
+enum Owner<'a> {
+    /// The `fieldsV1` of the applying manager.
+    ManagedFields(&'a Value),
+    LastApplied(Value),
+    /// `kubectl get` omits `managedFields` unless it is given `--show-managed-fields`.
+    Unrecorded,
+}
+
+impl<'a> Owner<'a> {
+    fn new(object: &'a Value) -> Self {
+        if let Some(applied) = object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok()) {
+            return Self::LastApplied(applied);
+        }
+        // The applying manager is the one that owns the most fields.
+        let managers = object.items("metadata.managedFields").iter().filter(|entry| entry.at("subresource").is_null());
+        let largest = managers.map(|entry| entry.at("fieldsV1")).max_by_key(|fields| fields.to_string().len());
+        largest.filter(|fields| fields.is_object()).map_or(Self::Unrecorded, Self::ManagedFields)
+    }
+
+    fn owns(&self, object: &Value, change: &Change<'_>) -> bool {
+        let path = change.path();
+        match self {
+            Self::Unrecorded => !is_foreign(object, &path),
+            _ if matches!(path.as_slice(), [.., "labels" | "annotations", key] if key.starts_with("meta.helm.sh/")) => {
+                false
+            }
+            Self::ManagedFields(fields) => change.steps.iter().try_fold(*fields, managed_field).is_some(),
+            Self::LastApplied(applied) => change.steps.iter().try_fold(applied, applied_field).is_some(),
+        }
+    }
+}
+
+fn managed_field<'a>(fields: &'a Value, step: &Step<'_>) -> Option<&'a Value> {
+    let entries = fields.as_object()?;
+    // An empty entry owns an atomic list or map with all that it contains.
+    if entries.is_empty() {
+        return Some(fields);
+    }
+    let Some(item) = step.item else { return entries.get(&format!("f:{}", step.key)) };
+    let is_item = |key: &str| {
+        let keys = key.strip_prefix("k:").and_then(|keys| serde_json::from_str::<Value>(keys).ok());
+        keys.as_ref()
+            .and_then(Value::as_object)
+            .is_some_and(|keys| keys.iter().all(|(key, value)| item.field(key) == value))
+    };
+    entries.iter().find(|(key, _)| is_item(key)).map(|(_, fields)| fields)
+}
+
+fn applied_field<'a>(applied: &'a Value, step: &Step<'_>) -> Option<&'a Value> {
+    match step.item.map(|item| item.text("name").or_else(|| item.text("metadata.name"))) {
+        None if applied.is_array() => Some(applied),
+        None => applied.get(&step.key),
+        Some(Some(name)) if !applied.is_null() => {
+            let is_named = |item: &&Value| item.text("name").or_else(|| item.text("metadata.name")) == Some(name);
+            applied.as_array()?.iter().find(is_named)
+        }
+        // A list without keys is replaced as a whole.
+        Some(_) => Some(applied),
+    }
+}

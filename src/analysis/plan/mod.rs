@@ -1,0 +1,163 @@
+//! Predicts what a change does to a running cluster, from the manifests before and after it.
+//!
+//! 1. `side` reads each set of manifests, and `comparison` pairs their objects.
+//! 2. `diff` lists the changed fields of each pair, as server-side apply would.
+//! 3. The tables in `objects`, `workload` and `config` give each change a verdict: harmful, harmless or not assessed.
+//! 4. `rollout` and `routing` assess the transition, and `outcome` reports what is worse afterwards.
+//!
+//! **Invariant:** a change is harmless only if a table says so. Every table ends in "not assessed".
+
+mod agent;
+mod analysis;
+mod comparison;
+mod config;
+mod defaults;
+mod diff;
+mod findings;
+mod input;
+mod json;
+mod ledger;
+mod live;
+mod objects;
+mod outcome;
+mod rejection;
+mod related;
+mod rollout;
+mod routing;
+mod side;
+mod topics;
+mod transition;
+mod verdict;
+mod workload;
+
+use serde::Serialize;
+
+use crate::diagnostic::Sentence;
+use crate::macros::words;
+
+use comparison::Comparison;
+use ledger::Ledger;
+pub use side::Side;
+
+words! {
+    /// How harmful an effect is, in ascending order.
+    Severity {
+        /// Clients are not affected.
+        Small = "small",
+        /// Objects are orphaned, or the change takes effect later or never.
+        Behind = "behind",
+        /// Some clients must be changed.
+        Clients = "clients",
+        /// Servers restart, or the cluster tolerates fewer failures.
+        Restart = "restart",
+        /// Clients cannot send or connect, or access control is removed.
+        Stop = "stop",
+        /// The API server rejects the change.
+        Refused = "refused",
+        /// Stored messages can no longer be consumed.
+        Unread = "unread",
+        /// Messages are lost.
+        Loss = "loss",
+    }
+}
+
+/// One consequence of a change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Effect {
+    /// How harmful it is.
+    pub severity: Severity,
+    /// What happens.
+    pub message: Sentence,
+    /// The affected objects.
+    pub objects: Vec<String>,
+    /// The changes that cause it.
+    pub changes: Vec<String>,
+    /// What to do about it.
+    pub help: Vec<Sentence>,
+    /// Always empty: procedures are in the guides, whose commands the end-to-end tests run.
+    pub commands: Vec<String>,
+    /// The file name of the procedure in docs/guides.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub guide: Option<&'static str>,
+}
+
+/// The consequences of a change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Plan {
+    /// The known effects, worst first.
+    pub effects: Vec<Effect>,
+    /// How many changed objects no effect names.
+    pub changed: usize,
+    /// How many objects are new.
+    pub added: usize,
+    /// How many objects are unchanged.
+    pub same: usize,
+    /// The changes that are not assessed. Unless this is empty, `effects` may be incomplete.
+    pub unknown: Vec<Sentence>,
+}
+
+/// A [`Plan`] with the evidence for it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Assessment {
+    /// The effects and counts.
+    #[serde(flatten)]
+    pub plan: Plan,
+    /// The entries of [`Plan::unknown`], with object, change and reason as separate fields.
+    pub not_assessed: Vec<Remark>,
+    /// The changes that are known to have no effect, apart from a restart that [`Plan::effects`] reports.
+    pub harmless: Vec<Remark>,
+    /// The RocketMQ workloads whose Pods are replaced.
+    pub restarts: Vec<String>,
+    /// How many changed, added or removed objects are unrelated to RocketMQ.
+    pub unrelated: usize,
+    /// Kinds that the live objects do not include, and whose new state is harmless whatever the old one is.
+    pub not_compared: Vec<String>,
+    /// The index of an effect that matters more to clients than the routine restart that ranks first.
+    #[serde(skip)]
+    pub(crate) notable: Option<usize>,
+}
+
+/// A change without a known effect: either harmless or not assessed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Remark {
+    /// The kind and name of the object; empty if the remark is about the whole cluster.
+    pub object: String,
+    /// The changed field; empty if the remark is about the whole object.
+    pub change: String,
+    /// Why the change is harmless, or what its effect depends on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<Sentence>,
+}
+
+impl From<Plan> for Assessment {
+    fn from(plan: Plan) -> Self {
+        let remark =
+            |reason: &Sentence| Remark { object: String::new(), change: String::new(), reason: Some(reason.clone()) };
+        Self { not_assessed: plan.unknown.iter().map(remark).collect(), plan, ..Self::default() }
+    }
+}
+
+/// Compares the current state of a cluster with its desired state.
+pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
+    assess(old, new).plan
+}
+
+/// As [`plan`], with the evidence for the result.
+pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
+    let restricted = old.restricted_to(new);
+    let sides = Comparison::new(restricted.as_ref().unwrap_or(old), new);
+    let mut ledger = Ledger::default();
+    let mut transition = workload::assess(&sides, &mut ledger);
+    routing::assess(&sides, &mut transition, &mut ledger);
+    objects::assess(&sides, &mut transition, &mut ledger);
+    topics::assess(&sides, &mut ledger);
+    // Live objects and their manifests can be read differently, which is no regression.
+    if ledger.has_differences() {
+        outcome::assess(&sides, &transition, &mut ledger);
+    }
+    rollout::assess(&sides, &transition.rollouts, &mut ledger);
+    ledger.finish()
+}

@@ -1,0 +1,63 @@
+//! What a PodDisruptionBudget lets a node drain do.
+
+use crate::analysis::discovery::Workload;
+use crate::analysis::plan::Severity;
+use crate::analysis::plan::comparison::{Comparison, View};
+use crate::analysis::plan::json::{self, Lookup};
+use crate::analysis::plan::related::selected;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful};
+use crate::cluster::Role;
+use crate::diagnostic::say;
+
+/// Assesses the new state of a PodDisruptionBudget.
+pub(super) fn assess(budget: &View<'_>) -> Verdict {
+    let selector = json::selector(budget.value.at("spec.selector"));
+    let workloads: Vec<&Workload> = selected(budget.side, budget.object, &selector).collect();
+    let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
+    let share = |field| json::share(budget.value.at(field), pods, true);
+    let Some(allowed) = share("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(share("spec.minAvailable")?)))
+    else {
+        return UNKNOWN;
+    };
+    let is_tolerated = |workload: &&Workload| match budget.side.analysis.group(workload, &workload.pod_name(0)) {
+        Some((_, group)) => allowed <= group.size().saturating_sub(group.quorum),
+        None if budget.side.part(workload, Role::Broker).is_some() => false,
+        None => allowed <= (workload.count().saturating_sub(1)) / 2,
+    };
+    match allowed {
+        _ if pods == 0 => UNKNOWN,
+        0 => harmful(
+            Severity::Behind,
+            say!("The PodDisruptionBudget allows no eviction, so `kubectl drain` blocks on these Pods"),
+        ),
+        _ if allowed == 1 || workloads.iter().all(is_tolerated) => {
+            Verdict::Harmless("it limits evictions to what the servers tolerate")
+        }
+        _ => harmful(
+            Severity::Behind,
+            say!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed, pods),
+        ),
+    }
+}
+
+/// Assesses the new `unhealthyPodEvictionPolicy`.
+pub(super) fn unhealthy_pods(budget: &View<'_>) -> Verdict {
+    let selector = json::selector(budget.value.at("spec.selector"));
+    let brokers = selected(budget.side, budget.object, &selector)
+        .filter(|workload| budget.side.part(workload, Role::Broker).is_some())
+        .fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
+    match budget.value.text("spec.unhealthyPodEvictionPolicy") {
+        None | Some("IfHealthyBudget") => Verdict::Harmless("evictions only become stricter"),
+        Some("AlwaysAllow") if brokers > 1 => harmful(
+            Severity::Behind,
+            say!("Node drains can evict unready brokers even when their group has no replica to spare"),
+        ),
+        Some("AlwaysAllow") => Verdict::Harmless("node drains can evict Pods that serve no requests"),
+        Some(_) => UNKNOWN,
+    }
+}
+
+/// Returns true if the Pods that an old PodDisruptionBudget protects still exist afterwards.
+pub(super) fn still_selects(sides: &Comparison<'_>, budget: &View<'_>) -> bool {
+    selected(sides.new, budget.object, &json::selector(budget.value.at("spec.selector"))).next().is_some()
+}

@@ -1,0 +1,66 @@
+//! The table for changed fields of objects other than RocketMQ workloads.
+
+use super::{budget, lifecycle, metadata, service};
+use crate::analysis::plan::comparison::Pair;
+use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::ledger::Ledger;
+use crate::analysis::plan::transition::Transition;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::analysis::plan::{Severity, config};
+use crate::diagnostic::say;
+
+pub(super) fn record(pair: &Pair<'_>, change: &Change<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
+    let label = pair.new.object.label();
+    match (pair.new.kind(), change.path().as_slice()) {
+        ("ConfigMap", ["data", key]) if !lifecycle::is_monitoring(&pair.new) && !pair.new.is_auxiliary() => {
+            for (text, verdict) in config::file(pair, key, change, transition) {
+                ledger.record(&label, text, verdict);
+            }
+        }
+        (kind, path) => ledger.record(&label, change.text(), verdict(pair, kind, path, change, transition)),
+    }
+}
+
+fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, transition: &Transition<'_>) -> Verdict {
+    match (kind, path) {
+        (_, ["apiVersion"]) => metadata::api_version(pair),
+        // Prometheus and Grafana find monitoring objects by their labels.
+        (_, ["metadata", "labels", key])
+            if lifecycle::is_monitoring(&pair.old) && !key.starts_with("app.kubernetes.io/") =>
+        {
+            monitoring_change()
+        }
+        (_, ["metadata", rest @ ..]) => metadata::of_object(pair, rest),
+        _ if lifecycle::is_monitoring(&pair.new) => monitoring_change(),
+        _ if pair.old.workload().is_some() => unknown(say!("the new Pods are not recognised as RocketMQ servers")),
+        ("Service", ["spec", rest @ ..]) => service::changed(pair, rest, change, transition),
+        ("ConfigMap" | "Deployment" | "Ingress" | "Job", _) if pair.new.is_auxiliary() => super::auxiliary_change(),
+        ("PodDisruptionBudget", ["spec", "maxUnavailable" | "minAvailable"]) => budget::assess(&pair.new),
+        ("PodDisruptionBudget", ["spec", "unhealthyPodEvictionPolicy"]) => budget::unhealthy_pods(&pair.new),
+        ("NetworkPolicy", ["spec", ..]) => lifecycle::network_policy(pair.sides),
+        ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => harmful(
+            Severity::Small,
+            say!("The PVC grows if its StorageClass allows volume expansion; otherwise Kubernetes rejects the change"),
+        ),
+        ("PersistentVolume", ["spec", "capacity", "storage"]) => {
+            harmless_if(change.is_raised(), "the capacity of a bound volume is informational")
+        }
+        ("PersistentVolume", ["spec", "persistentVolumeReclaimPolicy"]) if change.new == "Retain" => {
+            Verdict::Harmless("it protects the data")
+        }
+        ("PersistentVolume", ["spec", "persistentVolumeReclaimPolicy"]) => {
+            harmful(Severity::Behind, say!("From now on, deleting the PVC also deletes the data on this volume"))
+        }
+        ("Certificate", ["spec", "dnsNames" | "ipAddresses"]) => {
+            harmless_if(change.is_superset(), "the certificate only gains names")
+        }
+        ("Secret", ["stringData", _]) => {
+            unknown(say!("the effect depends on how the servers and their clients use this Secret"))
+        }
+        _ => UNKNOWN,
+    }
+}
+
+fn monitoring_change() -> Verdict {
+    harmful(Severity::Small, say!("Monitoring changes; servers and clients are not affected"))
+}

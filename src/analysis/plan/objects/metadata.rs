@@ -1,0 +1,116 @@
+//! The table for `apiVersion`, labels and annotations.
+
+use crate::analysis::plan::comparison::Pair;
+use crate::analysis::plan::related::needed;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmless_if, unknown};
+use crate::diagnostic::say;
+use crate::k8s::schema;
+
+/// Prefixes of keys that only describe an object, or that only monitoring and deployment tools read.
+const DESCRIPTIVE: [&str; 15] = [
+    "app.kubernetes.io/",
+    "argocd.argoproj.io/compare-options",
+    "argocd.argoproj.io/sync-wave",
+    "argocd.argoproj.io/tracking-id",
+    "cattle.io/timestamp",
+    "helm.sh/chart",
+    "kubectl.kubernetes.io/",
+    "kubernetes.io/change-cause",
+    "kubernetes.io/description",
+    "kubesphere.io/restartedAt",
+    "meta.helm.sh/",
+    "prometheus.io/",
+    "reloader.stakater.com/last-reloaded-from",
+    "rmq.dev/ignore",
+    "tags.datadoghq.com/",
+];
+
+/// Prefixes of annotations that decide whether an object is applied, pruned or restarted.
+const DEPLOYMENT_CONTROLS: [&str; 6] = [
+    "argocd.argoproj.io/",
+    "config.kubernetes.io/",
+    "helm.sh/",
+    "kapp.k14s.io/",
+    "kustomize.toolkit.fluxcd.io/",
+    "reloader.stakater.com/",
+];
+
+/// Kinds whose labels and annotations Kubernetes does not act on.
+const PLAIN_KINDS: [&str; 10] = [
+    "ConfigMap",
+    "DaemonSet",
+    "Deployment",
+    "Job",
+    "NetworkPolicy",
+    "PodDisruptionBudget",
+    "PodMonitor",
+    "PrometheusRule",
+    "ServiceMonitor",
+    "StatefulSet",
+];
+
+/// Keys without a prefix are private to the user, and Kubernetes components always use a prefix.
+fn is_descriptive(key: &str) -> bool {
+    !key.contains('/') || DESCRIPTIVE.iter().any(|prefix| key.starts_with(prefix))
+}
+
+/// Assesses a path below the `metadata` of an object.
+pub(in crate::analysis::plan) fn of_object(pair: &Pair<'_>, path: &[&str]) -> Verdict {
+    let kind = pair.new.kind();
+    let is_plain = PLAIN_KINDS.contains(&kind);
+    match path {
+        // Admission, policies and injection select namespaces and nodes by their labels.
+        ["labels", key] if matches!(kind, "Namespace" | "Node") => {
+            harmless_if(key.starts_with("app.kubernetes.io/"), "it only describes the object")
+        }
+        ["labels", key] if kind == "Pod" => of_pod(pair, &["labels", key]),
+        ["labels", key] => harmless_if(
+            is_plain || !key.contains("kubernetes.io/") || is_descriptive(key),
+            "it only describes the object",
+        ),
+        ["annotations", key] if is_descriptive(key) => Verdict::Harmless("it only describes the object"),
+        ["annotations", key] if is_plain && !DEPLOYMENT_CONTROLS.iter().any(|prefix| key.contains(prefix)) => {
+            Verdict::Harmless("Kubernetes does not act on annotations of this kind")
+        }
+        ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
+            unknown(say!("annotations configure the load balancer, and some replace it or change its address"))
+        }
+        _ => UNKNOWN,
+    }
+}
+
+/// Assesses a path below the `metadata` of a Pod template.
+pub(in crate::analysis::plan) fn of_pod(pair: &Pair<'_>, path: &[&str]) -> Verdict {
+    let is_selected =
+        |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
+    match path {
+        ["labels", key] if is_selected(key) => unknown(say!("a selector uses this label")),
+        ["annotations", key] if is_checksum(key) => checksum(pair, key),
+        ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it only describes the Pods"),
+        _ => UNKNOWN,
+    }
+}
+
+pub(in crate::analysis::plan) fn is_checksum(key: &str) -> bool {
+    key.contains("checksum") || key.ends_with("-hash")
+}
+
+/// A checksum is harmless in itself, but it signals a change in a file that the input must show.
+fn checksum(pair: &Pair<'_>, key: &str) -> Verdict {
+    let is_missing = |(kind, name): &(&str, &str)| {
+        (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret"))) && !(pair.new.side.has(kind, name))
+    };
+    match needed(&pair.new.value).into_iter().find(is_missing) {
+        Some((kind, name)) => unknown(say!("{} `{}` may have changed, and it is not in the input", kind, name)),
+        None => Verdict::Harmless("it only triggers the restart"),
+    }
+}
+
+/// Assesses a changed `apiVersion` within the same API group.
+pub(in crate::analysis::plan) fn api_version(pair: &Pair<'_>) -> Verdict {
+    let identity = &pair.new.object.identity;
+    harmless_if(
+        schema::knows(&identity.api_version, &identity.kind),
+        "the API server converts between the versions of a kind",
+    )
+}

@@ -1,0 +1,93 @@
+//! The table for Services. `routing` has already reported the connections that break.
+
+use crate::analysis::discovery::{Service, ServicePort};
+use crate::analysis::plan::comparison::{Pair, View};
+use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::json::Lookup;
+use crate::analysis::plan::transition::Transition;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::diagnostic::say;
+
+/// Assesses a path below the `spec` of a Service.
+pub(super) fn changed(pair: &Pair<'_>, path: &[&str], change: &Change<'_>, transition: &Transition<'_>) -> Verdict {
+    let (Some(old), Some(new)) = (service(&pair.old), service(&pair.new)) else { return UNKNOWN };
+    let is_rerouted = transition.rerouted.contains(&pair.old.object.place.document);
+    let is_balanced = [old, new].iter().all(|service| service.kind.value == "LoadBalancer");
+    match path {
+        ["type"] if !old.is_outside() && new.is_outside() => exposed(),
+        ["selector" | "ports" | "type", ..] if is_rerouted => Verdict::Covered,
+        ["ports", _, "protocol" | "appProtocol"] => UNKNOWN,
+        ["ports" | "type", ..] if pair.new.is_auxiliary() => super::auxiliary_change(),
+        ["ports", ..] if old.is_headless && new.is_headless => {
+            Verdict::Harmless("clients of a headless Service connect to the Pods directly")
+        }
+        ["ports"] if change.is_reordered => Verdict::Harmless("the order of ports has no meaning"),
+        ["ports", ..] if new.is_outside() && new.ports.len() > old.ports.len() => exposed(),
+        ["ports", ..] => {
+            harmless_if(old.ports.iter().all(|port| is_kept(port, new)), "every existing port keeps its target")
+        }
+        ["sessionAffinity"] => {
+            harmless_if(change.is_one_of(&["None", "ClientIP"]), "RocketMQ clients keep long-lived connections")
+        }
+        ["publishNotReadyAddresses"] => harmless_if(change.new == true && new.is_headless, "names resolve earlier"),
+        ["loadBalancerSourceRanges" | "loadBalancerIP" | "loadBalancerClass" | "externalTrafficPolicy"]
+            if old.kind.value != new.kind.value =>
+        {
+            Verdict::Covered
+        }
+        ["loadBalancerSourceRanges"] if is_balanced => source_ranges(pair, change),
+        ["loadBalancerIP"] if is_balanced && !change.is_addition() && !change.is_removal() => {
+            let message = say!(
+                "The load balancer changes its address at once: clients lose it until they and the brokers use the new one"
+            );
+            harmful(Severity::Stop, message)
+        }
+        ["loadBalancerIP"] => unknown(say!("the effect depends on the address that the load balancer has now")),
+        ["externalTrafficPolicy" | "internalTrafficPolicy"] if change.new == "Local" => {
+            unknown(say!("with `Local`, only the nodes that run one of the Pods forward connections"))
+        }
+        ["externalTrafficPolicy" | "internalTrafficPolicy"] => {
+            harmless_if(change.old == "Local", "every node forwards connections")
+        }
+        _ => UNKNOWN,
+    }
+}
+
+pub(super) fn added(view: &View<'_>) -> Verdict {
+    match service(view) {
+        Some(service) if service.door().is_some() => exposed(),
+        Some(service) if !service.selector.is_empty() => {
+            Verdict::Harmless("it adds an address inside the Kubernetes cluster")
+        }
+        _ => UNKNOWN,
+    }
+}
+
+fn service<'a>(view: &View<'a>) -> Option<&'a Service> {
+    view.side.found.service_at(&view.object.place)
+}
+
+pub(super) fn exposed() -> Verdict {
+    harmful(Severity::Small, say!("These objects expose RocketMQ or its dashboard outside the Kubernetes cluster"))
+}
+
+fn is_kept(port: &ServicePort, new: &Service) -> bool {
+    let node_port = |port: &ServicePort| port.node_port.as_deref().copied();
+    new.ports.iter().any(|other| {
+        let keeps_node_port = node_port(port).zip(node_port(other)).is_none_or(|(old, new)| old == new);
+        (other.port, &other.target) == (port.port, &port.target) && keeps_node_port
+    })
+}
+
+fn source_ranges(pair: &Pair<'_>, change: &Change<'_>) -> Verdict {
+    let [old, new] = [&pair.old, &pair.new].map(|view| view.value.items("spec.loadBalancerSourceRanges"));
+    if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {
+        return Verdict::Harmless("it only admits more clients");
+    }
+    Effect::new(Severity::Stop, say!("The load balancer blocks every client outside the new source ranges"))
+        .help(say!(
+            "Include the Pod network: brokers and clients in the Kubernetes cluster use the advertised addresses too"
+        ))
+        .into()
+}

@@ -1,0 +1,201 @@
+//! Compares the results of `lint`, `survives` and `addresses` on both sides. Whatever gets worse is an effect.
+
+use std::collections::BTreeSet;
+
+use super::comparison::{Comparison, View};
+use super::findings::Finding;
+use super::ledger::{Ledger, Rank};
+use super::side::{Object, Side, label};
+use super::transition::Transition;
+use super::verdict::{Verdict, unknown};
+use super::{Effect, Severity};
+use crate::analysis::connectivity::BlockedConnection;
+use crate::analysis::survival::{CutOff, Messages, Sending};
+use crate::cluster::Role;
+use crate::cluster::reach::{self, Position};
+use crate::diagnostic::{Sentence, say};
+
+pub(super) fn assess(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
+    connections(sides, ledger);
+    // Without these, the old side lacks facts that the new one has, and every difference would look like a regression.
+    if ["ConfigMap", "Service"].iter().any(|kind| sides.is_unlisted(kind) && sides.new.kinds.contains(*kind)) {
+        return;
+    }
+    authentication(sides, ledger);
+    lint(sides, transition, ledger);
+    access(sides, ledger);
+    if transition.rejected.is_empty() {
+        node_failure(sides, ledger);
+    }
+}
+
+fn add_for_brokers(sides: &Comparison<'_>, rank: Rank, effect: &Effect, ledger: &mut Ledger) {
+    for (workload, _) in sides.new.servers(Role::Broker) {
+        ledger.add(rank, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
+    }
+}
+
+fn authentication(sides: &Comparison<'_>, ledger: &mut Ledger) {
+    if let Some(is_required) = sides.acl_switch() {
+        let effect = if is_required {
+            Effect::new(Severity::Stop, say!("Clients without ACL credentials can no longer send or receive"))
+                .guide("renew.md")
+        } else {
+            Effect::new(
+                Severity::Stop,
+                say!("Access control is off: every client can send and read messages without credentials"),
+            )
+            .help(say!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
+        };
+        add_for_brokers(sides, Rank::Direct, &effect, ledger);
+    }
+    let had_login = sides.old.servers(Role::Console).count() > sides.old.analysis.open_dashboards;
+    if had_login && sides.new.analysis.open_dashboards > sides.old.analysis.open_dashboards {
+        for (workload, _) in sides.new.servers(Role::Console) {
+            let effect = Effect::new(
+                Severity::Stop,
+                say!("The dashboard no longer requires a login: anyone who reaches it can delete topics"),
+            );
+            ledger.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect);
+        }
+    }
+}
+
+/// What makes two findings the same: the rule, the kind and name of the object, and the template of an error's message.
+type FindingKey<'a> = (u16, Option<[&'a str; 2]>, Option<&'a str>);
+
+fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
+    let identity = finding.object.and_then(|index| side.objects.get(index)).map(|object| &object.identity);
+    // Two errors with one code in one object can have different causes.
+    let cause = finding.is_error.then(|| finding.message.template());
+    (finding.code.number, identity.map(|identity| [identity.kind.as_str(), identity.name.as_str()]), cause)
+}
+
+fn lint(sides: &Comparison<'_>, transition: &Transition<'_>, ledger: &mut Ledger) {
+    let (mut known, mut codes) = (BTreeSet::new(), BTreeSet::new());
+    for finding in &sides.old.analysis.findings {
+        known.insert(finding_key(sides.old, finding));
+        codes.insert(finding.code.number);
+    }
+    for finding in &sides.new.analysis.findings {
+        let holder = finding.object.and_then(|index| sides.new.objects.get(index));
+        // A new object that repeats a finding of the existing ones is no regression.
+        let is_repeated = codes.contains(&finding.code.number)
+            && holder.is_none_or(|holder| sides.old.counterpart(&holder.identity).is_none());
+        // Lint cannot attribute config files to a workload without Pods.
+        let is_scaled_to_zero =
+            holder.and_then(|holder| sides.new.workload(holder)).is_some_and(|workload| workload.count() == 0);
+        if is_scaled_to_zero
+            || known.contains(&finding_key(sides.new, finding))
+            || is_repeated
+            || finding.object.is_some_and(|index| transition.rejected.contains(&index))
+        {
+            continue;
+        }
+        let is_auxiliary = holder.is_some_and(|holder| View::new(sides.new, holder).is_auxiliary());
+        let message = if finding.is_error {
+            say!("New lint error {}: {}", finding.code, *finding.message)
+        } else {
+            say!("New lint warning {}: {}", finding.code, *finding.message)
+        };
+        let effect = Effect::new(finding.severity(is_auxiliary), message)
+            .help(say!("`rmq explain {}` describes the fix", finding.code));
+        ledger.add(Rank::Regression, &holder.map(Object::label).unwrap_or_default(), effect);
+    }
+}
+
+fn clients_at(position: Position) -> Sentence {
+    match position {
+        Position::SameNamespace => say!("Clients in the same namespace"),
+        Position::OtherNamespace => say!("Clients in other namespaces"),
+        Position::OtherCluster => say!("Clients in other Kubernetes clusters"),
+        Position::Outside => say!("External clients"),
+    }
+}
+
+fn access(sides: &Comparison<'_>, ledger: &mut Ledger) {
+    use reach::Verdict::{Fails, Works, WorksWithNames};
+    let positions = sides.old.analysis.access.iter().zip(&sides.new.analysis.access);
+    // Clients in other Kubernetes clusters are external clients.
+    for (old, new) in positions.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
+        let clients = clients_at(new.position);
+        let help = say!("`rmq addresses --from {}` gives the reason", new.position.word());
+        let message = match (old.verdict, new.verdict) {
+            (_, Fails) => say!("{} can no longer connect", clients),
+            (Works, WorksWithNames) => say!("{} cannot connect until the broker names resolve for them", clients),
+            _ if new.is_unsure && !old.is_unsure => {
+                ledger.record("", String::new(), unknown(say!("{} may no longer connect; {}", clients, help)));
+                continue;
+            }
+            _ => continue,
+        };
+        add_for_brokers(sides, Rank::Regression, &Effect::new(Severity::Stop, message).help(help), ledger);
+    }
+}
+
+/// Reports the connections between components that a NetworkPolicy newly denies.
+fn connections(sides: &Comparison<'_>, ledger: &mut Ledger) {
+    let describe =
+        |blocked: &BlockedConnection| format!("{} → {}:{}", blocked.from.name, blocked.to.name, blocked.port);
+    let mut known = BTreeSet::new();
+    known.extend(
+        sides.old.analysis.blocked.iter().map(|blocked| format!("{} {}", describe(blocked), blocked.is_certain)),
+    );
+    for blocked in sides
+        .new
+        .analysis
+        .blocked
+        .iter()
+        .filter(|blocked| !known.contains(&format!("{} {}", describe(blocked), blocked.is_certain)))
+    {
+        let verdict: Verdict = match blocked.from_role {
+            _ if !blocked.is_certain => unknown(say!("the policy may deny this connection")),
+            Role::Console | Role::Exporter => Effect::new(
+                Severity::Behind,
+                say!("A NetworkPolicy cuts the dashboard or exporter off from the servers"),
+            )
+            .into(),
+            _ => Effect::new(
+                Severity::Stop,
+                say!("A NetworkPolicy denies connections that the servers need among themselves"),
+            )
+            .into(),
+        };
+        ledger.record(&label(&blocked.policy.kind, &blocked.policy.name), describe(blocked), verdict);
+    }
+}
+
+fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
+    let Some(old) = &sides.old.analysis.node_failure else { return };
+    let Some(new) = &sides.new.analysis.node_failure else {
+        if sides.new.servers(Role::Broker).any(|(workload, _)| workload.count() > 0) {
+            ledger.record("", String::new(), unknown(say!("the new manifests do not show what a node failure does")));
+        }
+        return;
+    };
+    // A component that is new has no clients yet.
+    let had_proxies = sides.old.servers(Role::Proxy).next().is_some();
+    let is_newly_cut_off =
+        |why| !old.cut_off.contains(why) && (had_proxies || !matches!(why, CutOff::NoProxy | CutOff::AtProxies));
+    let message = match new.messages {
+        Messages::Lost if old.messages < new.messages => {
+            say!("Fault tolerance is lost: afterwards, the failure of one node can lose acknowledged messages")
+        }
+        _ if old.sending == Sending::GoesOn && new.sending == Sending::Stops => {
+            say!("Fault tolerance is lost: afterwards, the failure of one node stops sending")
+        }
+        _ if old.messages < new.messages => say!(
+            "Fault tolerance is lost: afterwards, the failure of one node makes some messages unreadable until it returns"
+        ),
+        _ if new.cut_off.iter().any(is_newly_cut_off) => {
+            say!("Fault tolerance is lost: afterwards, the failure of one node cuts off some clients")
+        }
+        _ => return,
+    };
+    add_for_brokers(
+        sides,
+        Rank::Regression,
+        &Effect::new(Severity::Restart, message).help(say!("`rmq survives` gives the reason")),
+        ledger,
+    );
+}

@@ -1,0 +1,147 @@
+//! The updates that the API server rejects.
+
+use std::collections::BTreeMap;
+
+use super::comparison::{Pair, View};
+use super::diff::Change;
+use super::json::{Lookup, count};
+use super::{Effect, Severity};
+use crate::diagnostic::say;
+use crate::k8s::documents::Identity;
+
+/// The mutable fields of a StatefulSet's spec.
+const MUTABLE: [&str; 7] = [
+    "minReadySeconds",
+    "ordinals",
+    "persistentVolumeClaimRetentionPolicy",
+    "replicas",
+    "revisionHistoryLimit",
+    "template",
+    "updateStrategy",
+];
+
+/// Returns true for a change of an immutable field.
+pub(super) fn is_rejected(pair: &Pair<'_>, change: &Change<'_>) -> bool {
+    let (old, new) = (&pair.old.value, &pair.new.value);
+    match (pair.new.kind(), change.path().as_slice()) {
+        ("StatefulSet", ["spec", field, ..]) => !MUTABLE.contains(field),
+        ("PersistentVolumeClaim", ["spec", "resources", "requests", "storage"]) => !change.is_raised(),
+        ("PersistentVolumeClaim", ["spec", field, ..]) => *field != "volumeAttributesClassName",
+        ("PersistentVolume", ["spec", field, ..]) => !matches!(
+            *field,
+            "accessModes"
+                | "capacity"
+                | "claimRef"
+                | "mountOptions"
+                | "persistentVolumeReclaimPolicy"
+                | "storageClassName"
+                | "volumeAttributesClassName"
+        ),
+        ("ConfigMap" | "Secret", ["data" | "binaryData" | "stringData" | "immutable", ..]) => {
+            old.at("immutable") == true
+        }
+        ("Service", ["spec", "clusterIP"]) => {
+            let types = [old, new].map(|service| service.text("spec.type").unwrap_or("ClusterIP"));
+            // An omitted `clusterIP` keeps its value, and `None` is invalid for every other type.
+            !types.contains(&"ExternalName")
+                && (!change.is_removal() || (change.old == "None" && types.last() != Some(&"ClusterIP")))
+        }
+        ("Service", ["spec", "loadBalancerClass"]) => {
+            [old, new].iter().all(|service| service.at("spec.type") == "LoadBalancer")
+        }
+        // Helm deletes a hook before it creates the new one.
+        ("Job", ["spec", "selector" | "template" | "completionMode" | "completions", ..]) => {
+            new.annotation("helm.sh/hook").is_none()
+        }
+        (
+            "Pod",
+            ["spec", "containers" | "initContainers", _, "image"]
+            | ["spec", "tolerations" | "activeDeadlineSeconds", ..],
+        ) => false,
+        ("Pod", ["spec", ..]) => !pair.sides.old.is_live || !change.is_removal(),
+        ("DaemonSet" | "Deployment" | "ReplicaSet", ["spec", "selector", ..])
+        | ("ClusterRoleBinding" | "RoleBinding", ["roleRef", ..])
+        | ("PriorityClass", ["value" | "preemptionPolicy"])
+        | ("Secret", ["type"])
+        | ("StorageClass", ["parameters" | "provisioner" | "reclaimPolicy" | "volumeBindingMode", ..]) => true,
+        _ => false,
+    }
+}
+
+/// Explains a rejection. It never suggests deleting an object: that can delete messages or strand Pods.
+pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
+    let refused =
+        |message| Effect::new(Severity::Refused, message).with_changes(rejected.iter().map(Change::text).collect());
+    let is_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
+    let touches = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
+    match pair.new.kind() {
+        "StatefulSet" | "PersistentVolumeClaim" if rejected.iter().all(|change| is_size(change) && !change.is_raised()) => {
+            refused(say!("Kubernetes will reject this: a PVC cannot shrink")).help(say!("Keep the current size"))
+        }
+        "StatefulSet" if rejected.iter().all(is_size) => {
+            refused(say!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).guide("grow-volume.md")
+        }
+        "StatefulSet" | "Deployment" | "DaemonSet" if touches("selector") => {
+            refused(say!("Kubernetes will reject this: the selector of a workload is immutable")).help(say!(
+                "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old labels, so it never updates or replaces them"
+            ))
+        }
+        "StatefulSet" if touches("volumeClaimTemplates") => {
+            refused(say!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
+                .help(say!("Existing PVCs keep their storage, and no message moves. To change the storage, migrate to a new cluster"))
+                .guide("move.md")
+        }
+        "PersistentVolumeClaim" => refused(say!("Kubernetes will reject this: the spec of a PVC is immutable"))
+            .help(say!("Keep the PVC: deleting it deletes its data")),
+        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => refused(say!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
+            .help(say!("No message moves with a volume. Replace at most one node at a time, and only while its groups have other in-sync replicas"))
+            .guide("replace-node.md"),
+        "PersistentVolume" => refused(say!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(say!("Keep the current path: the data is stored there")),
+        _ => refused(say!("Kubernetes will reject this: these fields are immutable")),
+    }
+}
+
+/// Returns the rejection of an object that newly violates the schema of its kind.
+pub(super) fn schema(old: Option<&View<'_>>, new: &View<'_>) -> Option<Effect> {
+    let error = new
+        .object
+        .schema_error
+        .as_deref()
+        .filter(|error| old.is_none_or(|old| old.object.schema_error.as_deref() != Some(error)))?;
+    Some(Effect::new(Severity::Refused, say!("Kubernetes will reject this: {}", error)))
+}
+
+/// The node ports in use while Services are applied in order. Removed Services are pruned only afterwards.
+pub(super) struct NodePorts(pub(super) BTreeMap<u32, Identity>);
+
+impl NodePorts {
+    /// Applies a Service, and returns its rejection if another Service still holds one of its node ports.
+    pub(super) fn apply(&mut self, old: Option<&View<'_>>, new: &View<'_>) -> Option<Effect> {
+        let ports = |view: &View<'_>| -> Vec<u32> {
+            view.value
+                .items("spec.ports")
+                .iter()
+                .filter_map(|port| count(port.at("nodePort")))
+                .filter(|port| *port > 0)
+                .collect()
+        };
+        let own = old.map_or(&new.object.identity, |old| &old.object.identity);
+        let wanted = ports(new);
+        if let Some((port, holder)) =
+            wanted.iter().find_map(|port| Some((port, self.0.get(port).filter(|holder| *holder != own)?)))
+        {
+            let effect = Effect::new(
+                Severity::Refused,
+                say!("Kubernetes will reject this: another Service still holds the node port"),
+            );
+            return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", holder.name)]));
+        }
+        // A Service keeps its node ports if the manifest omits them, unless its type has none.
+        let keeps_ports = wanted.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
+        for port in old.map(ports).into_iter().flatten().filter(|_| !keeps_ports) {
+            self.0.remove(&port);
+        }
+        self.0.extend(wanted.into_iter().map(|port| (port, own.clone())));
+        None
+    }
+}

@@ -1,0 +1,226 @@
+//! Decides which objects can affect RocketMQ. All others are only counted.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::agent;
+use super::json::{self, Lookup, walk};
+use super::side::{Object, Side, label};
+use crate::analysis::discovery::{Selector, Workload, includes};
+
+/// Kinds that apply to Pods without naming them.
+const AMBIENT_KINDS: [&str; 9] = [
+    "LimitRange",
+    "MutatingWebhookConfiguration",
+    "Namespace",
+    "Node",
+    "PeerAuthentication",
+    "ResourceQuota",
+    "SecurityContextConstraints",
+    "Sidecar",
+    "ValidatingWebhookConfiguration",
+];
+
+/// What the RocketMQ workloads of one side refer to.
+#[derive(Debug, Default)]
+pub(super) struct References {
+    /// The objects that their Pods need, by [`label`].
+    pub(super) objects: BTreeSet<String>,
+    /// The label keys that any selector in the input uses.
+    pub(super) selector_keys: BTreeSet<String>,
+    /// The names of the workloads, of their Services and of the objects that they need.
+    names: BTreeSet<String>,
+    /// The DNS labels in their manifests and config files.
+    hosts: BTreeSet<String>,
+    /// The names of the PVCs from their templates, without the ordinal.
+    claim_prefixes: BTreeSet<String>,
+    /// The indexes of the workloads, by each `key=value` of their Pods' labels.
+    labelled: BTreeMap<String, Vec<usize>>,
+    /// The object indexes of the Services that route to them, by the last `key=value` of the selector.
+    services: BTreeMap<String, Vec<usize>>,
+    /// True if the RocketMQ operator creates Pods. It mounts ConfigMaps that no manifest refers to.
+    has_operator: bool,
+}
+
+impl References {
+    pub(super) fn new(side: &Side<'_>) -> Self {
+        let (mut all, mut routed) = (Self::default(), BTreeSet::new());
+        for object in
+            side.objects.iter().filter(|object| !matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret"))
+        {
+            let value = object.value();
+            walk(value.at("spec"), &mut |key, field| match key {
+                "matchLabels" | "selector" => all.selector_keys.extend(json::labels(field).into_keys()),
+                "key" => all.selector_keys.extend(field.as_str().map(str::to_owned)),
+                _ => {}
+            });
+            let Some(workload) = side.workload(object) else { continue };
+            for (kind, name) in needed(&value) {
+                all.objects.insert(label(kind, name));
+                all.names.insert(name.to_owned());
+            }
+            let templates =
+                value.items("spec.volumeClaimTemplates").iter().filter_map(|claim| claim.text("metadata.name"));
+            all.claim_prefixes.extend(templates.map(|template| format!("{template}-{}", object.identity.name)));
+            all.names.insert(object.identity.name.clone());
+            all.add_hosts(&object.json);
+            all.has_operator |= workload.operated.is_some();
+            for service in side.found.services_of(workload) {
+                all.names.insert(service.identity.name.clone());
+                if let Some((key, value)) =
+                    service.selector.last_key_value().filter(|_| routed.insert(service.place.document))
+                {
+                    all.services.entry(format!("{key}={value}")).or_default().push(service.place.document);
+                }
+            }
+        }
+        for (index, workload) in side.found.workloads.iter().enumerate() {
+            for (key, value) in &workload.labels {
+                all.labelled.entry(format!("{key}={value}")).or_default().push(index);
+            }
+        }
+        for file in side.found.config_maps.iter().flat_map(|map| &map.entries) {
+            all.add_hosts(&file.text.value);
+            for line in file.text.value.lines().filter(|line| line.trim_start().starts_with("brokerIP")) {
+                all.add_hosts(&format!("{}:0", line.trim_end()));
+            }
+        }
+        all
+    }
+
+    /// Adds the DNS labels of every `HOST:PORT` in a text.
+    fn add_hosts(&mut self, text: &str) {
+        let words = text.split(|ch: char| !ch.is_ascii_alphanumeric() && !matches!(ch, '-' | '.' | ':'));
+        let hosts = words.filter_map(|word| word.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()));
+        for name in hosts.flat_map(|(host, _)| host.split('.')) {
+            if !self.hosts.contains(name) {
+                self.hosts.insert(name.to_owned());
+            }
+        }
+    }
+
+    /// Returns true for a PVC that RocketMQ Pods mount.
+    pub(super) fn is_mounted(&self, claim: &str) -> bool {
+        self.objects.contains(&label("PersistentVolumeClaim", claim))
+            || claim.rsplit_once('-').is_some_and(|(prefix, _)| self.claim_prefixes.contains(prefix))
+    }
+
+    /// Returns true if a configured `HOST:PORT` can refer to a Service of this name.
+    pub(super) fn is_dialled(&self, service: &str) -> bool {
+        self.hosts.contains(service)
+    }
+}
+
+/// Returns the kind and name of each object that the Pods of a workload need.
+pub(super) fn needed(workload: &Value) -> Vec<(&'static str, &str)> {
+    let mut needed = Vec::new();
+    walk(workload.at("spec"), &mut |key, field| {
+        let kind = match key {
+            "configMap" | "configMapRef" | "configMapKeyRef" => "ConfigMap",
+            "secret" | "secretRef" | "secretKeyRef" | "secretName" | "imagePullSecrets" => "Secret",
+            "claimName" => "PersistentVolumeClaim",
+            "serviceAccount" | "serviceAccountName" => "ServiceAccount",
+            "serviceName" => "Service",
+            "storageClassName" => "StorageClass",
+            "priorityClassName" => "PriorityClass",
+            "runtimeClassName" => "RuntimeClass",
+            _ => return,
+        };
+        let items = field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice);
+        needed.extend(
+            items.iter().filter_map(|item| item.as_str().or_else(|| item.text("name"))).map(|name| (kind, name)),
+        );
+    });
+    needed
+}
+
+/// Returns true if an object belongs to the cluster, is needed by its Pods, or selects them.
+pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> bool {
+    let (kind, name) = (object.identity.kind.as_str(), object.identity.name.as_str());
+    if side.workload(object).is_some() || side.component(value).is_some() {
+        return true;
+    }
+    let references = side.references();
+    if references.objects.contains(&object.label()) {
+        return true;
+    }
+    match kind {
+        "Service" => references.names.contains(name) || references.is_dialled(name),
+        "Endpoints" | "EndpointSlice" => references.is_dialled(name),
+        "ConfigMap" => name.contains("coredns") || references.has_operator || agent::is_config_map(value),
+        "Secret" | "ServiceAccount" => false,
+        "PersistentVolumeClaim" => references.is_mounted(name),
+        "PersistentVolume" => value.text("spec.claimRef.name").is_none_or(|claim| references.is_mounted(claim)),
+        "StorageClass" => value.annotation("storageclass.kubernetes.io/is-default-class").is_some(),
+        "PodDisruptionBudget" => selects(side, object, &json::selector(value.at("spec.selector"))),
+        // A policy for other Pods can still cut off clients, through its egress rules.
+        "NetworkPolicy" => {
+            selects(side, object, &json::selector(value.at("spec.podSelector")))
+                || mentions(side, object, value.at("spec.egress"))
+        }
+        _ if value.pod_spec().at("containers").is_array() || kind == "CronJob" => runs_beside(side, object, value),
+        _ => AMBIENT_KINDS.contains(&kind) || kind.contains("Policy") || mentions(side, object, value),
+    }
+}
+
+/// Returns the RocketMQ workloads that a selector of an object matches.
+pub(super) fn selected<'a>(
+    side: &'a Side<'_>,
+    object: &'a Object,
+    selector: &'a Selector,
+) -> impl Iterator<Item = &'a Workload> {
+    let labelled = &side.references().labelled;
+    let candidates = selector
+        .labels
+        .iter()
+        .map(|(key, value)| labelled.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
+    let fewest = candidates.min_by_key(|indexes| indexes.len());
+    let indexed = fewest.into_iter().flatten().filter_map(|index| side.found.workloads.get(*index));
+    indexed.chain(side.found.workloads.iter().take_while(move |_| fewest.is_none())).filter(|workload| {
+        let (one, other) = (&object.identity.namespace, &workload.identity.namespace);
+        (one == other || one.is_none() || other.is_none()) && selector.matches(&workload.labels)
+    })
+}
+
+fn selects(side: &Side<'_>, object: &Object, selector: &Selector) -> bool {
+    selected(side, object, selector).next().is_some()
+}
+
+/// Returns true for other Pods that run a RocketMQ image, share a PVC with a server or receive a server's traffic.
+fn runs_beside(side: &Side<'_>, object: &Object, value: &Value) -> bool {
+    let references = side.references();
+    let mut has_image = false;
+    walk(value, &mut |key, field| {
+        has_image |= key == "image" && field.as_str().is_some_and(|image| image.contains("rocketmq"));
+    });
+    let labels = json::labels(value.at(if object.identity.kind == "Pod" {
+        "metadata.labels"
+    } else {
+        "spec.template.metadata.labels"
+    }));
+    let services =
+        labels.iter().filter_map(|(key, value)| references.services.get(&format!("{key}={value}"))).flatten();
+    has_image
+        || object.json.contains("mqadmin")
+        || needed(value).iter().any(|(kind, name)| *kind == "PersistentVolumeClaim" && references.is_mounted(name))
+        || services
+            .filter_map(|index| side.found.service_at(&side.objects.get(*index)?.place))
+            .any(|service| includes(&labels, &service.selector))
+}
+
+/// Returns true if an object of an unfamiliar kind names a RocketMQ object or selects RocketMQ Pods.
+fn mentions(side: &Side<'_>, object: &Object, value: &Value) -> bool {
+    let names = &side.references().names;
+    let is_name = |text: &str| text.split('.').next().is_some_and(|name| names.contains(name));
+    let mut is_mentioned = object.identity.api_version.contains("rocketmq");
+    walk(value, &mut |key, field| {
+        let texts =
+            field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice).iter().filter_map(Value::as_str);
+        // Labels such as the Helm release name are shared with unrelated objects.
+        is_mentioned |= !key.contains('/') && !matches!(key, "namespace" | "release") && { texts }.any(is_name);
+        is_mentioned |=
+            !is_mentioned && !field.at("matchLabels").is_null() && selects(side, object, &json::selector(field));
+    });
+    is_mentioned
+}

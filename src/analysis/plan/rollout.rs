@@ -1,0 +1,304 @@
+//! Predicts what clients experience while the Pods of servers are replaced.
+//!
+//! All workloads roll at the same time, each under its own strategy, among the members that exist afterwards.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::analysis::Group;
+use super::comparison::{Comparison, Pair, View};
+use super::diff::Change;
+use super::json::{self, Lookup};
+use super::ledger::{Ledger, Rank};
+use super::side::label;
+use super::{Effect, Severity};
+use crate::analysis::discovery::Workload;
+use crate::cluster::Role;
+use crate::diagnostic::{Sentence, say};
+
+/// How a workload replaces its Pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Strategy {
+    /// Only when they are deleted.
+    Manual,
+    /// It stops up to `unavailable` Pods at once, and spares the ordinals below `partition`.
+    /// With 0 unavailable, a new Pod starts before an old one stops.
+    Rolling { partition: u32, unavailable: u32 },
+}
+
+impl Strategy {
+    pub(super) fn new(workload: &Value, replicas: u32) -> Self {
+        let is_deployment = workload.at("kind") == "Deployment";
+        let strategy = workload.at(if is_deployment { "spec.strategy" } else { "spec.updateStrategy" });
+        let partition = json::count(strategy.at("rollingUpdate.partition")).unwrap_or(0);
+        let given =
+            json::share(strategy.at("rollingUpdate.maxUnavailable"), replicas, workload.at("kind") == "DaemonSet");
+        let surges =
+            json::share(strategy.at("rollingUpdate.maxSurge"), replicas, true).map_or(is_deployment, |surge| surge > 0);
+        let unavailable = match strategy.text("type") {
+            _ if workload.at("spec.paused") == true || (partition > 0 && partition >= replicas) => return Self::Manual,
+            Some("OnDelete") => return Self::Manual,
+            Some("Recreate") => replicas,
+            _ => given.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!surges)),
+        };
+        Self::Rolling { partition, unavailable }
+    }
+
+    /// Returns true if some Pods keep the old template.
+    pub(super) fn is_partial(self) -> bool {
+        matches!(self, Self::Rolling { partition: 1.., .. })
+    }
+
+    pub(super) fn unavailable(self) -> u32 {
+        if let Self::Rolling { unavailable, .. } = self { unavailable } else { 0 }
+    }
+}
+
+/// A workload whose Pods are replaced.
+pub(super) struct Rollout<'a> {
+    old: &'a Workload,
+    new: &'a Workload,
+    strategy: Strategy,
+    changes: Vec<String>,
+    is_upgrade: bool,
+    /// What the new Pods need and the manifests cannot show.
+    conditions: Vec<Sentence>,
+    /// True if both versions of the brokers are configured as in the measurement of docs/modes.md.
+    is_measured: bool,
+}
+
+impl<'a> Rollout<'a> {
+    pub(super) fn new(
+        pair: &Pair<'_>,
+        [old, new]: [&'a Workload; 2],
+        strategy: Strategy,
+        template: &[&Change<'_>],
+        changes: Vec<String>,
+    ) -> Self {
+        let [before, after] = pair.versions();
+        let is_measured = pair.is_rendered() && is_measured(&pair.old) && is_measured(&pair.new);
+        let has_new_image = template.iter().any(|change| change.path().last() == Some(&"image"));
+        let is_larger = template
+            .iter()
+            .any(|change| change.path().contains(&"requests") && (change.is_raised() || change.is_addition()));
+        let conditions = [
+            has_new_image.then(|| say!("The rollout stalls at the first Pod if the image cannot be pulled")),
+            is_larger.then(|| say!("The rollout stalls at the first Pod if no node has room for the new requests")),
+        ];
+        Self {
+            old,
+            new,
+            strategy,
+            changes,
+            is_upgrade: before != after,
+            conditions: conditions.into_iter().flatten().collect(),
+            is_measured,
+        }
+    }
+
+    /// Returns the most Pods that are down at once, counting those that are not ready already.
+    fn down(&self, sides: &Comparison<'_>) -> u32 {
+        let Strategy::Rolling { partition, unavailable } = self.strategy else { return 0 };
+        let replaced = self.old.count().min(self.new.count()).saturating_sub(partition);
+        unavailable.min(replaced).saturating_add(self.unready(sides))
+    }
+
+    fn unready(&self, sides: &Comparison<'_>) -> u32 {
+        sides.old.status.unready(&self.old.identity, self.old.count())
+    }
+}
+
+fn is_measured(view: &View<'_>) -> bool {
+    let Some((part, workload)) = view.part(Role::Broker).zip(view.workload()) else { return false };
+    let has_word = |field: &str, word: &str| {
+        view.value
+            .pod_spec()
+            .items("containers")
+            .iter()
+            .any(|container| container.items(field).iter().any(|own| own == word))
+    };
+    // TLS and ACL slow down the requests of the switchover.
+    let has_acl =
+        part.likely_files().iter().any(|file| view.side.found.setting(*file, "authenticationEnabled").is_some());
+    view.side.analysis.is_measured
+        && has_word("lifecycle.preStop.exec.command", "hand-over")
+        && has_word("args", "-Dtls.server.mode=disabled")
+        && !has_acl
+        && view.side.analysis.group(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
+}
+
+/// The state of all servers at the worst moment of the rollouts.
+struct Outage<'a> {
+    sides: &'a Comparison<'a>,
+    /// The Pods that are down in each broker group, by its index.
+    down: BTreeMap<usize, u32>,
+    /// The broker groups whose master restarts without a failover.
+    masterless: BTreeSet<usize>,
+    /// The Pods of each other role that exist, and that are down.
+    totals: BTreeMap<Role, (u32, u32)>,
+    /// The namespaces in which some broker group always accepts messages.
+    writable: BTreeSet<Option<&'a String>>,
+}
+
+impl<'a> Outage<'a> {
+    fn new(sides: &'a Comparison<'a>, rollouts: &[Rollout<'a>]) -> Self {
+        let mut outage = Self {
+            sides,
+            down: BTreeMap::new(),
+            masterless: BTreeSet::new(),
+            totals: BTreeMap::new(),
+            writable: BTreeSet::new(),
+        };
+        for part in &sides.new.found.parts {
+            let (total, _) = outage.totals.entry(part.role).or_default();
+            *total = total.saturating_add(sides.new.found.workload(part).map_or(0, Workload::count));
+        }
+        for rollout in rollouts {
+            let down = rollout.down(sides);
+            for part in sides.new.found.parts_of(rollout.new) {
+                let (_, total) = outage.totals.entry(part.role).or_default();
+                *total = total.saturating_add(down);
+            }
+            // The lowest ordinals include a static master.
+            let first = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
+            for pod in (first..rollout.new.pods())
+                .chain(0..first)
+                .take(usize::try_from(down).unwrap_or(usize::MAX))
+                .map(|ordinal| rollout.new.pod_name(ordinal))
+            {
+                let Some((index, group)) = sides.new.analysis.group(rollout.new, &pod) else { continue };
+                *outage.down.entry(index).or_default() += 1;
+                outage.masterless.extend(group.depends_on(&pod).then_some(index));
+            }
+        }
+        let groups = sides.new.analysis.groups.iter().enumerate();
+        let writable: Vec<_> = groups
+            .filter(|(index, group)| !outage.is_stopped(*index, group))
+            .map(|(_, group)| group.namespace.as_ref())
+            .collect();
+        outage.writable.extend(writable);
+        outage
+    }
+
+    fn is_stopped(&self, index: usize, group: &Group) -> bool {
+        self.masterless.contains(&index)
+            || group.size().saturating_sub(self.down.get(&index).copied().unwrap_or(0)) < group.quorum
+    }
+
+    /// Returns how many Pods of a role exist, and how many of them stay up.
+    fn remaining(&self, role: Role) -> (u32, u32) {
+        self.totals.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
+    }
+
+    fn brokers(&self, rollout: &Rollout<'_>, quotes_pause: bool) -> (Severity, Sentence) {
+        let (new, unready) = (rollout.new, rollout.unready(self.sides));
+        if rollout.strategy.unavailable() == 0 {
+            return surge(self.sides, new);
+        }
+        let groups: Option<Vec<_>> =
+            (0..new.pods()).map(|ordinal| self.sides.new.analysis.group(new, &new.pod_name(ordinal))).collect();
+        let Some(groups) = groups else {
+            return if self.remaining(Role::Broker).1 == 0 {
+                (Severity::Stop, say!("Sending stops while brokers restart"))
+            } else {
+                (
+                    Severity::Restart,
+                    say!("Brokers restart; the manifests do not show whether others accept messages meanwhile"),
+                )
+            };
+        };
+        let is_stopped = groups.iter().any(|(index, group)| self.is_stopped(*index, group));
+        let has_failover = groups.iter().all(|(_, group)| group.has_failover());
+        match (is_stopped, self.writable.contains(&new.identity.namespace.as_ref())) {
+            (true, false) if unready > 0 => (
+                Severity::Stop,
+                say!("Sending stops while brokers restart, because some are not ready now. Wait until all are ready"),
+            ),
+            (true, false) => (Severity::Stop, say!("Sending stops while brokers restart")),
+            (true, true) => (
+                Severity::Restart,
+                say!(
+                    "These broker groups accept no messages while their brokers restart; producers use other groups that have the topic"
+                ),
+            ),
+            (false, _) if !has_failover => {
+                (Severity::Restart, say!("Broker replicas restart; their master keeps accepting messages"))
+            }
+            (false, _) if quotes_pause && rollout.is_measured && rollout.down(self.sides) == 1 => (
+                Severity::Restart,
+                say!(
+                    "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
+                ),
+            ),
+            (false, _) => (
+                Severity::Restart,
+                say!(
+                    "Brokers restart in a rolling update. Sending pauses when the master restarts; the pause was not measured for this configuration"
+                ),
+            ),
+        }
+    }
+
+    fn others(&self, role: Role) -> (Severity, Sentence) {
+        match (role, self.remaining(role)) {
+            (Role::NameServer, (_, 0)) => (
+                Severity::Restart,
+                say!(
+                    "No name server is up during the restart: running clients use their cached routes, and new clients wait"
+                ),
+            ),
+            (Role::NameServer, _) => {
+                (Severity::Restart, say!("Name servers restart in a rolling update; clients use the others meanwhile"))
+            }
+            (Role::Controller, (total, up)) if up <= total / 2 => (
+                Severity::Restart,
+                say!("Controllers restart and lose their quorum: no failover is possible meanwhile"),
+            ),
+            (Role::Controller, _) => {
+                (Severity::Restart, say!("Controllers restart in a rolling update; brokers keep running"))
+            }
+            (_, (_, 0)) => (Severity::Stop, say!("No proxy is up during the restart, so clients of the proxies wait")),
+            _ => (Severity::Restart, say!("Proxies restart in a rolling update; their clients reconnect")),
+        }
+    }
+}
+
+/// A broker starts beside the one that it replaces.
+fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Sentence) {
+    let shares_store =
+        sides.new.part(workload, Role::Broker).is_some_and(|part| !sides.new.found.kept_folders(part, 0).is_empty());
+    if shares_store {
+        return (
+            Severity::Stop,
+            say!(
+                "The rollout stalls: the new broker starts before the old one stops, and cannot get the volume or the lock of the store"
+            ),
+        );
+    }
+    (
+        Severity::Stop,
+        say!("Old and new brokers run at the same time, and messages sent to an old one may never be consumed"),
+    )
+}
+
+/// Runs last: a pause is quoted only if nothing else can prolong it.
+pub(super) fn assess(sides: &Comparison<'_>, rollouts: &[Rollout<'_>], ledger: &mut Ledger) {
+    let outage = Outage::new(sides, rollouts);
+    let (controllers, controllers_up) = outage.remaining(Role::Controller);
+    let quotes_pause = controllers == controllers_up
+        && outage.remaining(Role::NameServer).1 > 0
+        && ledger.result.not_assessed.is_empty()
+        && ledger.worst().is_none_or(|worst| worst < Severity::Clients);
+    for rollout in rollouts.iter().filter(|rollout| rollout.old.count() > 0 && rollout.new.count() > 0) {
+        let roles = [Role::Broker, Role::Proxy, Role::NameServer, Role::Controller];
+        let Some(role) = roles.into_iter().find(|role| sides.new.part(rollout.new, *role).is_some()) else { continue };
+        let (severity, message) =
+            if role == Role::Broker { outage.brokers(rollout, quotes_pause) } else { outage.others(role) };
+        let mut effect = Effect::new(severity, message).with_changes(rollout.changes.clone());
+        effect.help.clone_from(&rollout.conditions);
+        effect.guide = (rollout.is_upgrade && role == Role::Broker).then_some("upgrade.md");
+        let rank = if role == Role::Broker { Rank::BrokerRollout } else { Rank::Routine };
+        ledger.add(rank, &label(&rollout.new.identity.kind, &rollout.new.identity.name), effect);
+    }
+}

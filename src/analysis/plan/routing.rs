@@ -1,0 +1,258 @@
+//! Follows each connection through its Service. A Service switches at once, while its Pods are replaced one by one.
+
+use std::collections::BTreeSet;
+
+use super::comparison::Comparison;
+use super::ledger::{Ledger, Rank};
+use super::side::{Side, label};
+use super::transition::Transition;
+use super::{Effect, Severity};
+use crate::analysis::discovery::{Part, Service, ServicePort, Workload};
+use crate::cluster::{Listener, Role};
+use crate::diagnostic::say;
+
+pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
+    for part in sides
+        .old
+        .found
+        .parts
+        .iter()
+        .filter(|part| matches!(part.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy))
+    {
+        let Some(workload) = sides.old.found.workload(part) else { continue };
+        let Some((successor, new_part)) =
+            sides.successor(workload).and_then(|new| Some((new, sides.new.part(new, part.role)?)))
+        else {
+            continue;
+        };
+        for service in sides.old.found.services_of(workload) {
+            let ordinal = service.ordinal(workload).unwrap_or(0);
+            let is_rejected = transition.rejected.contains(&successor.place.document);
+            let route = Route {
+                sides,
+                service,
+                workloads: [workload, successor],
+                parts: [part, new_part],
+                ordinal,
+                is_rejected,
+            };
+            if let Some(effect) = (ordinal < successor.count()).then(|| route.effect()).flatten() {
+                transition.rerouted.insert(service.place.document);
+                ledger.add(Rank::Direct, &label("Service", &service.identity.name), effect);
+            }
+        }
+    }
+    lost_addresses(sides, transition, ledger);
+}
+
+/// An old Service and one server behind it.
+struct Route<'a> {
+    sides: &'a Comparison<'a>,
+    service: &'a Service,
+    workloads: [&'a Workload; 2],
+    parts: [&'a Part; 2],
+    ordinal: u32,
+    /// True if the Pods keep their old template.
+    is_rejected: bool,
+}
+
+impl Route<'_> {
+    fn effect(&self) -> Option<Effect> {
+        let (sides, service) = (self.sides, self.service);
+        let ([old, new], [part, _]) = (self.workloads, self.parts);
+        let is_advertised =
+            part.role == Role::Broker && service.is_outside() && service.ports.iter().any(|port| self.is_served(port));
+        let Some(successor) =
+            sides.new.counterpart(&service.identity).and_then(|object| sides.new.found.service_at(&object.place))
+        else {
+            let message = say!(
+                "Clients lose the running brokers if these Services are pruned: the brokers advertise their addresses until they restart"
+            );
+            return is_advertised.then(|| Effect::new(Severity::Stop, message));
+        };
+        let is_relabelled = successor.selector != service.selector || old.labels != new.labels;
+        let selector = is_relabelled.then(|| self.selector(successor, is_advertised)).flatten();
+        let mut ports = service.ports.iter().filter(|port| !service.is_headless && self.is_served(port));
+        selector.or_else(|| ports.find_map(|port| self.port(port, successor)))
+    }
+
+    fn selector(&self, successor: &Service, is_advertised: bool) -> Option<Effect> {
+        let [part, _] = self.parts;
+        let is_used = is_advertised
+            || matches!(part.role, Role::NameServer | Role::Proxy)
+            || self.sides.old.references().is_dialled(&self.service.identity.name);
+        let selects = |workload| {
+            successor.selects(workload) && successor.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
+        };
+        let effect = match self.workloads.map(selects) {
+            [false, _] if self.is_rejected => {
+                let message = say!(
+                    "These Services select no Pod: they require labels that the running Pods never get, because Kubernetes rejects their workload"
+                );
+                Effect::new(Severity::Unread, message)
+                    .help(say!("Keep the selectors, and add new labels beside the old ones"))
+            }
+            [_, false] if !self.is_rejected => Effect::new(
+                Severity::Stop,
+                say!("These Services no longer select the servers behind them, so connections through them fail"),
+            ),
+            [false, true] => Effect::new(
+                Severity::Stop,
+                say!("These Services switch to new labels at once, and select no Pod until it has restarted"),
+            ),
+            _ => return None,
+        };
+        // No server or client is known to depend on the Service.
+        Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
+    }
+
+    /// Returns the container port that a Service port reaches in the old (0) or new (1) Pods.
+    fn target(&self, side: usize, port: &ServicePort) -> Option<u16> {
+        self.parts.get(side)?.container.as_ref()?.port_behind(port)
+    }
+
+    /// Returns whether the old (0) or new (1) server accepts clients on a port; `None` if its config is unknown.
+    fn listens(&self, side: usize, port: Option<u16>) -> Option<bool> {
+        let listeners =
+            [self.sides.old, self.sides.new].get(side)?.found.listens(self.parts.get(side)?, self.ordinal)?;
+        Some(listeners.iter().any(|(listener, own)| *listener != Listener::Metrics && Some(*own) == port))
+    }
+
+    /// Returns false for a port that only serves metrics, or nothing.
+    fn is_served(&self, port: &ServicePort) -> bool {
+        self.listens(0, self.target(0, port)).unwrap_or_else(|| !is_metrics(port))
+    }
+
+    fn port(&self, port: &ServicePort, successor: &Service) -> Option<Effect> {
+        let switched = || {
+            Effect::new(
+                Severity::Stop,
+                say!(
+                    "These Services switch ports at once: new connections to a server fail until it has restarted with its new port"
+                ),
+            )
+        };
+        let is_broker = self.parts.iter().all(|server| server.role == Role::Broker);
+        let Some(kept) = successor.ports.iter().find(|other| other.port == port.port) else {
+            // `lost_addresses` reports the ports of name servers and proxies.
+            return (is_broker
+                && (self.service.is_outside() || self.sides.old.references().is_dialled(&self.service.identity.name)))
+            .then(switched);
+        };
+        let is_moved = port.node_port.as_deref().zip(kept.node_port.as_deref()).is_some_and(|(old, new)| old != new);
+        if self.listens(1, self.target(1, kept)) == Some(false)
+            || (self.target(1, kept).is_none() && self.target(0, port).is_some())
+        {
+            return Some(Effect::new(
+                Severity::Stop,
+                say!("These Services forward to a port on which the server does not listen"),
+            ));
+        }
+        let is_withdrawn = is_broker && self.service.is_outside() && (is_moved || !successor.is_outside());
+        (is_withdrawn
+            || (self.target(0, kept) != self.target(0, port) && self.listens(0, self.target(0, kept)) == Some(false)))
+        .then(switched)
+    }
+}
+
+/// An address that clients are configured with.
+struct Address {
+    text: String,
+    /// The address survives if the new side has one with any of these keys. The first key identifies this address.
+    keys: Vec<String>,
+    is_outside: bool,
+    /// The index of its Service; `None` for a name of a headless Service.
+    service: Option<usize>,
+}
+
+fn addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
+    let mut addresses = Vec::new();
+    for (workload, _) in side.servers(role).filter(|(workload, _)| workload.count() > 0) {
+        let has_pod = |service: &&Service| service.ordinal(workload).is_none_or(|ordinal| ordinal < workload.count());
+        for service in side.found.services_of(workload).filter(has_pod) {
+            addresses.extend(if service.is_headless { pod_names(service, workload) } else { ports(service) });
+        }
+    }
+    addresses
+}
+
+/// The ports of a headless Service have no effect, so they are no part of the keys.
+fn pod_names(service: &Service, workload: &Workload) -> Vec<Address> {
+    let name = &service.identity.name;
+    let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
+    let pods =
+        (0..workload.pods()).filter(|_| workload.is_stateful()).map(|pod| format!("{}.{name}", workload.pod_name(pod)));
+    let address =
+        |host: String| Address { text: format!("{host}{port}"), keys: vec![host], is_outside: false, service: None };
+    pods.chain([name.clone()]).map(address).collect()
+}
+
+fn ports(service: &Service) -> Vec<Address> {
+    let mut addresses = Vec::new();
+    for port in service.ports.iter().filter(|port| !is_metrics(port)) {
+        let own = format!("{}:{}", service.identity.name, port.port);
+        let outside = match (service.kind.as_str(), port.node_port.as_deref()) {
+            ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {own}")]),
+            // A manifest that omits the number keeps the node port.
+            ("NodePort", number) => Some(
+                number
+                    .map(|number| format!("NodePort {number}"))
+                    .into_iter()
+                    .chain([format!("NodePort {own}")])
+                    .collect(),
+            ),
+            _ => None,
+        };
+        for (keys, is_outside) in outside.map(|keys| (keys, true)).into_iter().chain([(vec![own], false)]) {
+            addresses.push(Address {
+                text: keys.first().cloned().unwrap_or_default(),
+                keys,
+                is_outside,
+                service: Some(service.place.document),
+            });
+        }
+    }
+    addresses
+}
+
+fn is_metrics(port: &ServicePort) -> bool {
+    port.name.as_deref().is_some_and(|name| name.contains("metrics"))
+}
+
+/// Reports the addresses of name servers and proxies that stop working.
+fn lost_addresses(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
+    // `scaling` reports a role of which no Pod is left.
+    let has_pods = |role: &Role| sides.new.servers(*role).any(|(workload, _)| workload.count() > 0);
+    for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
+        let mut kept = BTreeSet::new();
+        kept.extend(addresses(sides.new, role).into_iter().filter_map(|address| address.keys.into_iter().next()));
+        let all = addresses(sides.old, role);
+        for is_outside in [false, true] {
+            let old = all.iter().filter(|address| address.is_outside == is_outside);
+            let (lost, working): (Vec<&Address>, Vec<_>) =
+                old.partition(|address| !address.keys.iter().any(|key| kept.contains(key)));
+            let effect = match (working.is_empty(), is_outside) {
+                (true, true) => Effect::new(
+                    Severity::Stop,
+                    say!("External clients can no longer connect: all of these addresses stop working"),
+                ),
+                (true, false) => Effect::new(
+                    Severity::Stop,
+                    say!("Clients can no longer connect: all of these addresses stop working"),
+                ),
+                (false, _) => Effect::new(
+                    Severity::Clients,
+                    say!("These addresses stop working, so clients that use them must change"),
+                ),
+            };
+            for address in lost {
+                transition.rerouted.extend(address.service);
+                ledger.add(
+                    Rank::Direct,
+                    &address.text,
+                    effect.clone().help(say!("`rmq addresses` lists the new ones")),
+                );
+            }
+        }
+    }
+}

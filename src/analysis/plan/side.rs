@@ -1,0 +1,294 @@
+//! One side of a change: its objects, and the RocketMQ servers among them.
+
+use std::cell::OnceCell;
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::analysis::{Analysis, Counts};
+use super::input::{comparable_json, for_each_object, remove_status};
+use super::json::Lookup;
+use super::live::{self, Status};
+use super::related::References;
+use crate::analysis::discovery::{Detail, Finder, Found, Part, Place, Workload};
+use crate::cluster::Role;
+use crate::diagnostic::source::{SourceId, Sources};
+use crate::diagnostic::{Diagnostics, Sentence};
+use crate::k8s::documents::Identity;
+use crate::k8s::schema;
+use crate::yaml::{FieldPath, Node};
+
+/// A cluster, as manifests describe it.
+pub struct Side<'a> {
+    /// The `document` of a place is an index into `objects`.
+    pub(super) found: Found,
+    pub(super) sources: &'a Sources,
+    pub(super) objects: Vec<Object>,
+    /// True if an API server returned the objects.
+    pub(super) is_live: bool,
+    pub(super) status: Status,
+    /// The kinds in the input, including those of objects that are not compared.
+    pub(super) kinds: BTreeSet<String>,
+    pub(super) analysis: Analysis,
+    files: Vec<SourceId>,
+    /// The indexes of the objects, sorted by [`sort_key`].
+    index: Vec<usize>,
+    instances: BTreeSet<String>,
+    namespaces: BTreeSet<String>,
+    /// True if `rmq` rendered some of the objects.
+    has_rendered: bool,
+    references: OnceCell<References>,
+}
+
+type Objects<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
+
+/// One object of a side.
+#[derive(Debug)]
+pub(super) struct Object {
+    pub(super) identity: Identity,
+    pub(super) place: Place,
+    /// The object without its status, as compact JSON: a tree takes ten times the memory.
+    pub(super) json: Box<str>,
+    /// The first way in which the object violates the schema of its kind.
+    pub(super) schema_error: Option<Box<Sentence>>,
+}
+
+impl Object {
+    /// Returns the object as a tree; `null` if it is nested too deeply to be compared.
+    pub(super) fn value(&self) -> Value {
+        serde_json::from_str(&self.json).unwrap_or(Value::Null)
+    }
+
+    /// Returns the name under which the plan lists the object.
+    pub(super) fn label(&self) -> String {
+        label(&self.identity.kind, &self.identity.name)
+    }
+}
+
+pub(super) fn label(kind: &str, name: &str) -> String {
+    format!("{kind} {name}")
+}
+
+impl<'a> Side<'a> {
+    /// Reads a stream of manifests.
+    ///
+    /// # Errors
+    /// What of it cannot be read.
+    pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
+        Self::read_within(sources, files, None, analyse(sources, files, None)?)
+    }
+
+    /// Reads the old and the new side of a change, each from its own sources.
+    pub(crate) fn read_both(
+        old: (&'a Sources, SourceId),
+        new: (&'a Sources, SourceId),
+    ) -> Result<[Self; 2], Diagnostics> {
+        // Memory peaks during an analysis, so both run before anything else is kept.
+        let (before, after) = (analyse(old.0, &[old.1], None)?, analyse(new.0, &[new.1], None)?);
+        Ok([Self::read_within(old.0, &[old.1], None, before)?, Self::read_within(new.0, &[new.1], None, after)?])
+    }
+
+    /// Returns a live side without the objects of other applications; `None` for any other side.
+    pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
+        if !self.is_live || desired.is_live {
+            return None;
+        }
+        let analysis = analyse(self.sources, &self.files, Some(desired)).ok()?;
+        Self::read_within(self.sources, &self.files, Some(desired), analysis).ok()
+    }
+
+    /// Reads manifests, leaving out the live objects that applying `desired` would not touch.
+    fn read_within(
+        sources: &'a Sources,
+        files: &[SourceId],
+        desired: Option<&Side<'_>>,
+        analysis: Analysis,
+    ) -> Result<Self, Diagnostics> {
+        let Counts { objects, workloads, services } = analysis.counts;
+        let mut side = Self {
+            found: Found::default(),
+            sources,
+            objects: Vec::with_capacity(objects),
+            is_live: false,
+            status: Status::default(),
+            kinds: BTreeSet::new(),
+            analysis,
+            files: files.to_vec(),
+            index: Vec::new(),
+            instances: BTreeSet::new(),
+            namespaces: BTreeSet::new(),
+            has_rendered: false,
+            references: OnceCell::new(),
+        };
+        let (mut finder, mut maps) = (Finder::with(Detail::Comparison), Vec::with_capacity(objects));
+        finder.reserve(workloads, services);
+        for_each_object(sources, files, &mut |document, mut tree| {
+            if let Some(identity) = side.add(&mut tree, desired) {
+                finder.look(maps.len(), document, &tree);
+                maps.push(identity.is_kind("", "ConfigMap").then(|| Box::new(tree.clone())));
+            }
+        })?;
+        side.index = (0..side.objects.len()).collect();
+        side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
+        side.found = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
+        Ok(side)
+    }
+
+    /// Adds an object and removes its status. Returns `None` for an object that is not compared.
+    fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> Option<&Identity> {
+        let (identity, value) = (Identity::of(tree), serde_json::to_value(&*tree).unwrap_or(Value::Null));
+        let is_live = is_live(&value);
+        self.is_live |= is_live;
+        self.kinds.insert(identity.kind.clone());
+        self.status.observe(&identity, &value);
+        if !is_compared(&identity, &value, desired) {
+            return None;
+        }
+        remove_status(tree);
+        self.instances.extend(instance(&value).map(str::to_owned));
+        self.namespaces.extend(identity.namespace.clone());
+        self.has_rendered |= !value.at("metadata.labels").field("rmq.dev/group").is_null();
+        let schema_error = if is_live {
+            None
+        } else {
+            schema::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
+        };
+        let (place, json) =
+            (Place { document: self.objects.len(), path: FieldPath::root() }, comparable_json(&identity, value));
+        self.objects.push(Object { identity, place, json, schema_error });
+        self.objects.last().map(|object| &object.identity)
+    }
+
+    /// Returns true if applying this side, with pruning, would update or delete a live object.
+    fn manages(&self, identity: &Identity, live: &Value) -> bool {
+        if self.counterpart(identity).is_some() {
+            return true;
+        }
+        let is_elsewhere = identity
+            .namespace
+            .as_ref()
+            .is_some_and(|name| !self.namespaces.is_empty() && !self.namespaces.contains(name));
+        let is_same_instance = instance(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
+        // A PVC inherits the labels of its StatefulSet, and other kinds are often created by hand.
+        let needs_mark = identity.kind == "PersistentVolumeClaim"
+            || (instance(live).is_none()
+                && matches!(identity.kind.as_str(), "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume"));
+        !is_elsewhere && is_same_instance && (!needs_mark || live::was_applied(live))
+    }
+
+    /// Returns true when there is a server of RocketMQ in it.
+    pub fn has_servers(&self) -> bool {
+        !self.found.parts.is_empty()
+    }
+
+    /// Returns true when a server has the same kind and name in both.
+    pub fn meets(&self, other: &Self) -> bool {
+        let names = |side: &Self| -> BTreeSet<String> {
+            let mut names = BTreeSet::new();
+            names.extend(
+                side.found.workloads.iter().map(|workload| label(&workload.identity.kind, &workload.identity.name)),
+            );
+            names
+        };
+        !names(self).is_disjoint(&names(other))
+    }
+
+    /// Returns the object of this side that is the same as an object of the other. The last duplicate wins, as in an apply.
+    pub(super) fn counterpart(&self, identity: &Identity) -> Option<&Object> {
+        // Kinds have moved out of the group `extensions`.
+        let is_same_group = |object: &&Object| {
+            let groups = [identity.group(), object.identity.group()];
+            groups.contains(&"extensions") || identity.group() == object.identity.group()
+        };
+        // An object without a namespace is applied to whichever the user chooses.
+        match identity.namespace.as_deref() {
+            None => self.named(&identity.kind, &identity.name).rfind(is_same_group),
+            own => [own, None].into_iter().find_map(|namespace| {
+                let key = (identity.kind.as_str(), identity.name.as_str(), namespace);
+                self.range(|other| sort_key(other).cmp(&key)).rfind(is_same_group)
+            }),
+        }
+    }
+
+    /// Returns the objects of a kind and name, in any namespace.
+    pub(super) fn named(&self, kind: &str, name: &str) -> Objects<'_> {
+        self.range(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
+    }
+
+    /// Returns the objects whose identity compares as equal, by a comparison that agrees with [`sort_key`].
+    fn range(&self, compare: impl Fn(&Identity) -> Ordering) -> Objects<'_> {
+        let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
+        let [start, end] = [Ordering::Equal, Ordering::Greater]
+            .map(|bound| self.index.partition_point(|index| order(index) < Some(bound)));
+        Box::new(self.index.get(start..end).into_iter().flatten().filter_map(|index| self.objects.get(*index)))
+    }
+
+    pub(super) fn has(&self, kind: &str, name: &str) -> bool {
+        self.named(kind, name).next().is_some()
+    }
+
+    /// Returns the RocketMQ workload that an object defines.
+    pub(super) fn workload(&self, object: &Object) -> Option<&Workload> {
+        self.found.workload(self.found.parts_at(&object.place).next()?)
+    }
+
+    pub(super) fn part(&self, workload: &Workload, role: Role) -> Option<&Part> {
+        self.found.parts_of(workload).find(|part| part.role == role)
+    }
+
+    /// Returns the workloads of a role, each with its part.
+    pub(super) fn servers(&self, role: Role) -> impl Iterator<Item = (&Workload, &Part)> {
+        self.found
+            .parts
+            .iter()
+            .filter(move |part| part.role == role)
+            .filter_map(|part| Some((self.found.workload(part)?, part)))
+    }
+
+    /// Returns the component label of an object that `rmq` rendered. Helm overwrites `managed-by`, so that label is no evidence.
+    pub(super) fn component<'v>(&self, object: &'v Value) -> Option<&'v str> {
+        let labels = object.at("metadata.labels");
+        let is_rendered = self.has_rendered && labels.field("app.kubernetes.io/name") == "rocketmq";
+        is_rendered.then(|| labels.field("app.kubernetes.io/component").as_str().unwrap_or(""))
+    }
+
+    pub(super) fn references(&self) -> &References {
+        self.references.get_or_init(|| References::new(self))
+    }
+}
+
+/// Analyses the objects that [`Side::read_within`] keeps. This needs all their trees at once, so it is a separate pass.
+fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
+    let (mut finder, mut trees) = (Finder::with(Detail::Analysis), Vec::new());
+    for_each_object(sources, files, &mut |document, mut tree| {
+        if is_compared(&Identity::of(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
+            remove_status(&mut tree);
+            finder.look(trees.len(), document, &tree);
+            // A clone has no spare capacity.
+            trees.push(tree.clone());
+        }
+    })?;
+    let analysis = Analysis::new(&finder.finish(&mut |number| trees.get(number).cloned()), sources, trees);
+    // The original is scattered over the freed trees, and would keep the allocator from reusing them for large lists.
+    Ok(analysis.clone())
+}
+
+fn is_live(object: &Value) -> bool {
+    ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !object.at(field).is_null())
+}
+
+/// Returns false for generated objects, and for live ones that applying `desired` would not touch.
+fn is_compared(identity: &Identity, object: &Value, desired: Option<&Side<'_>>) -> bool {
+    let is_live = is_live(object);
+    let is_untouched = is_live && desired.is_some_and(|desired| !desired.manages(identity, object));
+    !identity.kind.is_empty() && !is_untouched && !live::is_generated(&identity.kind, object, is_live)
+}
+
+fn sort_key(identity: &Identity) -> (&str, &str, Option<&str>) {
+    (&identity.kind, &identity.name, identity.namespace.as_deref())
+}
+
+fn instance(object: &Value) -> Option<&str> {
+    object.at("metadata.labels").field("app.kubernetes.io/instance").as_str()
+}

@@ -1,0 +1,153 @@
+//! Compares the topics and consumer groups that `rmq`'s topics Job declares.
+//!
+//! The Job creates what is missing, adds queues, sets permissions and makes groups ordered. It
+//! changes nothing else, and deletes nothing.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::agent::words;
+use super::comparison::Comparison;
+use super::json::Lookup;
+use super::ledger::Ledger;
+use super::side::Side;
+use super::verdict::{UNKNOWN, Verdict, harmful};
+use super::{Effect, Severity};
+use crate::analysis::discovery::agent;
+use crate::diagnostic::{Sentence, say};
+use crate::k8s::digest;
+
+/// The [`digest::hex`] of the script that the Job of the last release without the agent runs.
+const RELEASED_SCRIPT: &str = "d4b5e08fa61b05042658409314d015dd";
+
+/// The fields after the name in the Job's arguments, by `topic NAME` or `group NAME`.
+type Declarations = BTreeMap<String, Vec<String>>;
+
+/// Returns the declarations of the newest topics Job, preferring one that the other side has too.
+fn declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> {
+    let jobs =
+        side.objects.iter().filter(|object| object.identity.kind == "Job").map(|object| (object, object.value()));
+    let jobs = jobs.filter(|(_, job)| side.component(job) == Some("topics"));
+    let (_, job) = jobs.max_by_key(|(object, job)| {
+        (other.counterpart(&object.identity).is_some(), job.text("metadata.creationTimestamp").map(str::to_owned))
+    })?;
+    let container = job.pod_spec().items("containers").first()?;
+    let mut declarations = Declarations::new();
+    // Earlier releases pass a script before the word `topics`.
+    let skipped = if runs_agent(container) { 1 } else { 2 };
+    for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
+        let mut words = line.split(' ').map(str::to_owned);
+        declarations.insert(format!("{} {}", words.next()?, words.next()?), words.collect());
+    }
+    Some(declarations)
+}
+
+fn runs_agent(container: &Value) -> bool {
+    agent::arguments(words(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
+}
+
+/// Returns true if a Job runs the agent's `topics` command or the script before it, and nothing else.
+pub(super) fn runs_known_script(job: &Value) -> bool {
+    let pod = job.pod_spec();
+    let [container] = pod.items("containers") else { return false };
+    let is_released = |script: &str| digest::hex(script.as_bytes()) == RELEASED_SCRIPT;
+    let runs_script = container.items("command") == ["bash", "-c"] && words(container).nth(2).is_some_and(is_released);
+    (runs_agent(container) || runs_script)
+        && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
+}
+
+pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
+    let [old, new] = [(sides.old, sides.new), (sides.new, sides.old)]
+        .map(|(side, other)| declarations(side, other).unwrap_or_default());
+    for (name, fields) in &new {
+        let Some(before) = old.get(name) else {
+            let is_restricted = matches!(fields.get(2).map(String::as_str), Some("2" | "4"));
+            let verdict = if is_restricted {
+                harmful(Severity::Clients, restricted())
+            } else {
+                Verdict::Harmless("the Job creates it if it is missing")
+            };
+            ledger.record(name, format!("+ {name}"), verdict);
+            continue;
+        };
+        let labels: &[&str] = if name.starts_with("topic ") { &["queues", "type", "allow"] } else { &["ordered"] };
+        for (index, field) in labels.iter().enumerate() {
+            let [old, new] = [before, fields].map(|fields| fields.get(index).map_or("", String::as_str));
+            if old != new {
+                let is_fifo = before.get(1).is_some_and(|kind| kind == "FIFO");
+                ledger.record(
+                    name,
+                    format!("{field}: {} → {}", shown(field, old), shown(field, new)),
+                    verdict(field, [old, new], is_fifo),
+                );
+            }
+        }
+    }
+    for name in old.keys().filter(|name| !new.contains_key(*name)) {
+        let message = say!("These topics and consumer groups stay on the brokers: the topics Job never deletes any");
+        ledger.record(name, String::new(), harmful(Severity::Behind, message));
+    }
+}
+
+/// Returns a field as the values spell it.
+fn shown(field: &str, value: &str) -> String {
+    match (field, value) {
+        ("allow", "2") => "pub",
+        ("allow", "4") => "sub",
+        ("allow", "6") => "pubSub",
+        ("ordered", _) => {
+            if value.is_empty() {
+                "false"
+            } else {
+                "true"
+            }
+        }
+        (_, "" | "-") => "\"\"",
+        _ => return value.to_ascii_lowercase(),
+    }
+    .to_owned()
+}
+
+fn restricted() -> Sentence {
+    say!("The topic's permission rejects either its producers or its consumers")
+}
+
+fn verdict(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
+    let ignored = || {
+        Effect::new(
+            Severity::Behind,
+            say!("This does not take effect: the topics Job does not make this change to an existing topic or group"),
+        )
+        .into()
+    };
+    match (field, old, new) {
+        ("queues", ..) => match (old.parse::<u32>(), new.parse::<u32>()) {
+            (Ok(old), Ok(new)) if new < old => ignored(),
+            (Ok(_), Ok(_)) if is_fifo => harmful(
+                Severity::Clients,
+                say!(
+                    "Queues are added to a FIFO topic: message groups move to other queues, which breaks their order once"
+                ),
+            ),
+            (Ok(_), Ok(_)) => harmful(
+                Severity::Small,
+                say!("Queues are added; producers that select a queue by key select a different one afterwards"),
+            ),
+            _ => UNKNOWN,
+        },
+        // RocketMQ 4 has no topic types.
+        ("type", "" | "-", _) | ("type", _, "" | "-") | ("allow", "6", "") | ("allow", _, "6") => {
+            Verdict::Harmless("it removes no permission")
+        }
+        ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted()),
+        ("ordered", "", _) => harmful(
+            Severity::Clients,
+            say!(
+                "The consumer group becomes ordered: its gRPC consumers receive one message of a message group at a time"
+            ),
+        ),
+        ("type" | "allow" | "ordered", ..) => ignored(),
+        _ => UNKNOWN,
+    }
+}

@@ -1,0 +1,214 @@
+//! The table for the containers in the Pods of a RocketMQ server.
+
+use serde_json::Value;
+
+use super::storage::Store;
+use super::{Context, image, jvm, pod};
+use crate::analysis::discovery::Part;
+use crate::analysis::plan::comparison::View;
+use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::json::{ABSENT, Lookup, scalar};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
+use crate::analysis::plan::{Severity, config};
+use crate::diagnostic::say;
+
+/// Requests that few nodes can satisfy, in thousandths: 16 CPUs and 64 GiB.
+const LARGE_REQUEST: [(&str, u64); 3] =
+    [("cpu", 16_000), ("memory", (64 << 30) * 1000), ("ephemeral-storage", (64 << 30) * 1000)];
+
+/// Requests that no common node can satisfy, in thousandths: 256 CPUs and 4 TiB.
+const LARGEST_NODE: [(&str, u64); 2] = [("cpu", 256_000), ("memory", (4 << 40) * 1000)];
+
+/// Below this CPU limit, in thousandths, a JVM may not start before its probes fail.
+const MIN_CPU_LIMIT: u64 = 250;
+
+/// One container on both sides.
+pub(super) struct Container<'a> {
+    pub(super) old: &'a Value,
+    pub(super) new: &'a Value,
+    /// The new RocketMQ server in it; `None` for a sidecar or init container.
+    pub(super) server: Option<&'a Part>,
+}
+
+/// Assesses a path below the container `name` in `list`.
+pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&str], change: &Change<'_>) -> Verdict {
+    let pair = context.pair;
+    let server = pair
+        .new
+        .parts()
+        .find(|part| list == "containers" && part.container.as_ref().is_some_and(|own| own.name == name));
+    let container = Container { old: find(&pair.old, list, name), new: find(&pair.new, list, name), server };
+    let is_rendered = pair.is_rendered();
+    match path {
+        ["image"] => image::verdict(context, &container),
+        _ if image::follows_version(context, path, change, &container) => {
+            Verdict::Harmless("the path follows the version of the image")
+        }
+        ["imagePullPolicy"] => {
+            harmless_if(change.is_one_of(&["Always", "IfNotPresent"]), "the image is pulled if it is missing")
+        }
+        ["ports" | "volumeMounts"] if change.is_reordered => Verdict::Harmless("the order has no meaning"),
+        ["resources", bound @ ("requests" | "limits"), resource] => {
+            resources(context, &container, [bound, resource], change)
+        }
+        ["args" | "command", "-n"] if server.is_some() => config::name_servers(pair.sides, &change.values()),
+        ["args" | "command", "-c" | "-pc"]
+            if change.values().iter().flatten().all(|path| !path.contains(char::is_whitespace)) =>
+        {
+            covered_if(
+                server.is_some() && context.has_known_config && (!is_rendered || pair.sides.acl_switch().is_some()),
+            )
+        }
+        ["args" | "command", option] if server.is_some() => jvm::option(context, &container, option, &change.values()),
+        ["env", variable] | ["env", variable, "value"] => environment(context, &container, variable),
+        ["ports", port, ..] if port.contains("metrics") => metrics_port(context, &container),
+        ["ports", _, rest @ ..] => {
+            let binds_node = matches!(rest, ["hostPort" | "hostIP"])
+                || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
+            // `routing` follows the Service ports that refer to a container port by its name.
+            harmless_if(
+                !binds_node && !matches!(rest, ["protocol"]) && !is_probed_by_name(&container),
+                "a container port only documents what the server listens on",
+            )
+        }
+        ["startupProbe" | "livenessProbe", ..] if server.is_some() && pod::is_coordinator_switched(pair) => {
+            Verdict::Covered
+        }
+        [probe @ ("startupProbe" | "livenessProbe" | "readinessProbe"), rest @ ..] => {
+            self::probe(context, &container, probe, rest, change)
+        }
+        ["securityContext", rest @ ..] => pod::security_context(context, rest, change),
+        ["volumeMounts", "/run/tls"] if is_rendered => covered_if(jvm::is_tls_switched(pair)),
+        ["volumeMounts", "/run/rocketmq" | "/run/broker.conf"] if is_rendered => {
+            covered_if(pair.sides.acl_switch().is_some())
+        }
+        ["volumeMounts", ..] => covered_if(matches!(context.store, Store::Moved(_))),
+        ["terminationMessagePath" | "terminationMessagePolicy"] => {
+            Verdict::Harmless("it only affects the Pod's status")
+        }
+        _ => UNKNOWN,
+    }
+}
+
+fn find<'a>(view: &'a View<'_>, list: &str, name: &str) -> &'a Value {
+    view.value.pod_spec().items(list).iter().find(|container| container.at("name") == name).unwrap_or(&ABSENT)
+}
+
+/// Prometheus and the metrics Service find the port by its name, so it must match the server's configuration.
+fn metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
+    let Some(part) = container.server.filter(|_| context.has_known_config) else { return UNKNOWN };
+    let setting = |key| context.pair.new.side.found.setting(*part.likely_files().first()?, key);
+    let configured =
+        setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
+    let declared =
+        container.new.items("ports").iter().find(|port| port.at("name") == "metrics" && port.at("hostPort").is_null());
+    let is_tcp = declared.is_none_or(|port| port.text("protocol").is_none_or(|protocol| protocol == "TCP"));
+    harmless_if(
+        is_tcp && declared.and_then(|port| scalar(port.at("containerPort"))) == configured,
+        "it is the configured metrics port",
+    )
+}
+
+/// Returns true if a probe refers to a port by a name that now has another number, or none.
+fn is_probed_by_name(container: &Container<'_>) -> bool {
+    let number = |container: &Value, name: &str| {
+        container
+            .items("ports")
+            .iter()
+            .find(|port| port.at("name") == name)
+            .map(|port| port.at("containerPort").clone())
+    };
+    let probes = ["startupProbe", "livenessProbe", "readinessProbe"].map(|probe| container.new.at(probe));
+    let mut names =
+        probes.into_iter().flat_map(|probe| [probe.text("tcpSocket.port"), probe.text("httpGet.port")]).flatten();
+    names.any(|name| number(container.old, name) != number(container.new, name))
+}
+
+fn resources(
+    context: &Context<'_>,
+    container: &Container<'_>,
+    [bound, resource]: [&str; 2],
+    change: &Change<'_>,
+) -> Verdict {
+    let [old, new] = change.amounts();
+    let known = context.pair.old.side.status.allocatable.get(resource).copied();
+    let largest = known.or_else(|| LARGEST_NODE.iter().find(|(name, _)| *name == resource).map(|(_, most)| *most));
+    // A request defaults to the limit.
+    let is_request = bound == "requests" || container.new.at("resources.requests").field(resource).is_null();
+    if is_request && new.zip(largest).is_some_and(|(new, largest)| new > largest) {
+        return harmful(
+            Severity::Stop,
+            say!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
+        );
+    }
+    let is_large = LARGE_REQUEST.iter().any(|(name, most)| *name == resource && new > Some(*most));
+    if is_request && is_large && known.is_none() && new > old {
+        return unknown(say!("only large nodes can satisfy this request"));
+    }
+    let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
+    let has_known_heap =
+        container.server.and_then(|part| part.container.as_ref()).is_some_and(|own| own.memory.jvm.is_some());
+    match (bound, resource) {
+        _ if new.is_none() && !change.is_removal() => UNKNOWN,
+        ("requests", "cpu" | "memory" | "ephemeral-storage") => {
+            Verdict::Harmless("it only affects scheduling, provided that the nodes have room")
+        }
+        ("limits", "cpu" | "memory" | "ephemeral-storage") if !is_lowered => Verdict::Harmless("the limit is raised"),
+        ("limits", "cpu") => harmless_if(
+            container.server.is_some() && new >= Some(MIN_CPU_LIMIT),
+            "the server can be throttled, but it runs",
+        ),
+        ("limits", "memory") if has_known_heap => Verdict::Harmless("lint compares the limit with the JVM's memory"),
+        ("limits", "memory") => unknown(say!("the memory that this container needs is unknown")),
+        _ => UNKNOWN,
+    }
+}
+
+fn environment(context: &Context<'_>, container: &Container<'_>, name: &str) -> Verdict {
+    let variables =
+        [container.old, container.new].map(|own| own.items("env").iter().rfind(|variable| variable.at("name") == name));
+    if variables.iter().flatten().any(|variable| !variable.at("valueFrom").is_null()) {
+        return UNKNOWN;
+    }
+    let values = variables.map(|variable| variable?.text("value").map(str::to_owned));
+    let is_rendered = context.pair.is_rendered();
+    match name {
+        "TZ" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
+        "ROCKSDB_SHAREDLIB_DIR" if is_rendered => harmless_if(
+            values.last().is_some_and(|new| new.as_deref().is_none_or(|directory| directory == "/tmp")),
+            "RocksDB extracts its library into the same volume",
+        ),
+        "NAMESRV_ADDR" => config::name_servers(context.pair.sides, &values),
+        "JAVA_OPT" | "JAVA_OPTS" | "JAVA_OPT_EXT" | "JAVA_TOOL_OPTIONS" | "HEAP_OPTS" if container.server.is_some() => {
+            jvm::options(context, container, &values)
+        }
+        "TLS" if is_rendered => covered_if(jvm::is_tls_switched(context.pair)),
+        // They repeat keys of the proxy's config file.
+        "CLUSTER_NAME" | "REMOTING_PORT" if is_rendered => {
+            let key = if name == "CLUSTER_NAME" { "rocketMQClusterName" } else { "remotingListenPort" };
+            let configured = container
+                .server
+                .and_then(|part| context.pair.new.side.found.setting(*part.likely_files().first()?, key));
+            covered_if(configured.is_some() && values.last() == Some(&configured))
+        }
+        _ => UNKNOWN,
+    }
+}
+
+fn probe(context: &Context<'_>, container: &Container<'_>, probe: &str, path: &[&str], change: &Change<'_>) -> Verdict {
+    let exists_on_both = [container.old, container.new].iter().all(|own| own.at(probe).is_object());
+    match path {
+        ["tcpSocket", "port"] if exists_on_both => {
+            let listeners =
+                container.server.and_then(|part| context.pair.new.side.found.listens(part, 0)).unwrap_or_default();
+            harmless_if(listeners.iter().any(|(_, port)| change.new == *port), "the server listens on the probed port")
+        }
+        ["initialDelaySeconds" | "periodSeconds" | "timeoutSeconds" | "failureThreshold"] if exists_on_both => {
+            if change.is_raised() || (probe == "readinessProbe" && matches!(path, ["periodSeconds"])) {
+                return Verdict::Harmless("the probe does not fail sooner");
+            }
+            unknown(say!("a stricter probe can fail a server that is recovering or busy"))
+        }
+        _ => UNKNOWN,
+    }
+}

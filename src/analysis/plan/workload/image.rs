@@ -1,0 +1,111 @@
+//! Assesses a changed image: mirrors, upgrades and downgrades.
+
+use serde_json::Value;
+
+use super::Context;
+use super::container::Container;
+use crate::analysis::discovery::Image;
+use crate::analysis::plan::comparison::View;
+use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::json::Lookup;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::cluster::Role;
+use crate::diagnostic::say;
+use crate::rocketmq::{Version, keys};
+
+pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdict {
+    let [Some(old), Some(new)] = [container.old, container.new].map(|own| own.text("image").map(Image::of)) else {
+        return UNKNOWN;
+    };
+    let pair = context.pair;
+    let Some(server) = container.server else {
+        // A helper container that runs the server's image follows it.
+        let is_shared = |view: &View<'_>, image: &Image| view.parts().any(|part| part.image() == Some(image));
+        return covered_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));
+    };
+    if !is_same_repository(&old, &new) || variant(&old) != variant(&new) {
+        return unknown(say!("this is a different image, whose contents are unknown"));
+    }
+    if old.tag == new.tag && digest(&old) == digest(&new) {
+        return Verdict::Harmless("the same image comes from another registry, provided that it can be pulled");
+    }
+    let (Some(before), Some(after)) = (old.version(), new.version()) else {
+        return unknown(say!("the image tag does not name a RocketMQ version"));
+    };
+    let stores_messages = server.role == Role::Broker;
+    match () {
+        () if stores_messages && before.is_v5() && !after.is_v5() => {
+            let message = say!(
+                "Brokers are downgraded from {} to {} on the same store: pending timer messages are never delivered",
+                before,
+                after
+            );
+            Effect::new(Severity::Unread, message)
+                .help(say!("RocketMQ does not promise that older versions can read newer data"))
+                .guide("move.md")
+                .into()
+        }
+        () if before != after && container.new.to_string().contains(&home(before)) => unknown(say!(
+            "the container still uses the directory `{}`, which the new image does not have",
+            home(before)
+        )),
+        () if keys::for_version(after)
+            .table()
+            .is_none_or(|table| (table.version().major, table.version().minor) != (after.major, after.minor)) =>
+        {
+            unknown(say!("`rmq` does not know RocketMQ {}", after))
+        }
+        () if (after.major, after.minor) < (before.major, before.minor) => {
+            unknown(say!("this is a downgrade, and RocketMQ does not promise that older versions can read newer data"))
+        }
+        () if after.major > before.major && stores_messages => {
+            unknown(say!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
+        }
+        () => Verdict::Harmless("the versions are compatible, provided that the image can be pulled"),
+    }
+}
+
+/// Returns true if the repositories are the same apart from their registry, or from the prefix that a mirror adds.
+fn is_same_repository(old: &Image, new: &Image) -> bool {
+    let owner = |image: &Image| {
+        let path = image.reference.split('@').next().unwrap_or(&image.reference);
+        path.rsplit('/').nth(1).filter(|segment| !segment.contains(['.', ':'])).map(str::to_owned)
+    };
+    old.name == new.name && (owner(old) == owner(new) || (old.is_official() && new.is_official()))
+}
+
+/// Returns what follows the version in a tag, such as `alpine`.
+fn variant(image: &Image) -> Option<&str> {
+    image.version().and(image.tag.as_deref()?.split_once('-')).map(|(_, variant)| variant)
+}
+
+fn digest(image: &Image) -> Option<&str> {
+    image.reference.split_once('@').map(|(_, digest)| digest)
+}
+
+/// The directory of RocketMQ in the official image.
+fn home(version: Version) -> String {
+    format!("rocketmq-{version}")
+}
+
+/// Returns true if a value differs only in the versioned directory of the image.
+pub(super) fn follows_version(
+    context: &Context<'_>,
+    path: &[&str],
+    change: &Change<'_>,
+    container: &Container<'_>,
+) -> bool {
+    let [Some(old), Some(new)] = context.pair.versions() else { return false };
+    let moved = |value: &Value, from, to| value.to_string().replace(&home(from), &home(to));
+    let has_mount = |owner: &Value, mount: String| {
+        owner.items("volumeMounts").iter().map(ToString::to_string).any(|other| other == mount)
+    };
+    match path {
+        _ if old == new => false,
+        // Mounts are keyed by their path, so a moved mount is one removal and one addition.
+        ["volumeMounts", _] if change.is_removal() => has_mount(container.new, moved(change.old, old, new)),
+        ["volumeMounts", _] => has_mount(container.old, moved(change.new, new, old)),
+        _ => change.old.as_str().is_some_and(|text| change.new.as_str() == Some(&text.replace(&home(old), &home(new)))),
+    }
+}

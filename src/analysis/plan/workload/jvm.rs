@@ -1,0 +1,138 @@
+//! The table for JVM options, including the steps of a switch to or from TLS.
+
+use std::collections::BTreeMap;
+
+use super::Context;
+use super::container::Container;
+use crate::analysis::discovery::java_size;
+use crate::analysis::plan::comparison::{Pair, View};
+use crate::analysis::plan::diff::option_name;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmless_if, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::diagnostic::say;
+
+/// Assesses one option, given as its old and new argument.
+pub(super) fn option(
+    context: &Context<'_>,
+    container: &Container<'_>,
+    name: &str,
+    values: &[Option<String>; 2],
+) -> Verdict {
+    let size = |argument: &Option<String>| {
+        let argument = argument.as_deref()?.replace('=', "");
+        // The JVM does not start with any other suffix.
+        let unit = argument.strip_prefix(name)?.trim_start_matches(|ch: char| ch.is_ascii_digit()).to_ascii_lowercase();
+        java_size(&argument, name).filter(|_| ["", "k", "m", "g", "t"].contains(&unit.as_str()))
+    };
+    let [old, new] = values.each_ref().map(size);
+    let has_known_heap =
+        container.server.and_then(|part| part.container.as_ref()).is_some_and(|own| own.memory.jvm.is_some());
+    let is_added_or_removed = values.contains(&None);
+    match name {
+        "-Xms" => {
+            let heap = container
+                .server
+                .and_then(|part| part.container.as_ref()?.memory.jvm.as_ref())
+                .map(|jvm| jvm.heap.value);
+            harmless_if(
+                new.zip(heap).is_some_and(|(initial, most)| initial <= most),
+                "the initial heap fits into the maximum",
+            )
+        }
+        "-Xmx" | "-XX:MaxDirectMemorySize" if has_known_heap && old.is_some() && new >= old => {
+            Verdict::Harmless("lint compares the JVM's memory with the limit")
+        }
+        "-Xmx" | "-XX:MaxDirectMemorySize" => unknown(say!("whether the JVM has enough memory depends on the load")),
+        "-Duser.timezone" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
+        "-XX:+ExitOnOutOfMemoryError"
+        | "-XX:-OmitStackTraceInFastThrow"
+        | "-XX:MaxGCPauseMillis"
+        | "-XX:+UseStringDeduplication" => harmless_if(
+            !values.iter().flatten().any(|argument| argument.ends_with(['=', ' '])),
+            "it only tunes the JVM",
+        ),
+        "-Dtls.server.mode" | "-Dtls.enable" => tls(context.pair),
+        "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => {
+            covered_if(context.pair.is_rendered() && is_added_or_removed && is_tls_switched(context.pair))
+        }
+        "-Drocketmq.acl.plain.file" => covered_if(context.pair.sides.acl_switch().is_some()),
+        _ => UNKNOWN,
+    }
+}
+
+/// Assesses an environment variable that holds options. The worst verdict counts.
+pub(super) fn options(context: &Context<'_>, container: &Container<'_>, values: &[Option<String>; 2]) -> Verdict {
+    let mut options: BTreeMap<&str, [Option<String>; 2]> = BTreeMap::new();
+    for (side, text) in values.iter().enumerate() {
+        for argument in text.iter().flat_map(|text| text.split_whitespace()) {
+            if let Some(value) = options.entry(option_name(argument).unwrap_or(argument)).or_default().get_mut(side) {
+                *value = Some(argument.to_owned());
+            }
+        }
+    }
+    let changed = options.into_iter().filter(|(_, [old, new])| old != new);
+    let verdicts = changed.map(|(name, values)| option(context, container, name, &values));
+    let weight = |verdict: &Verdict| match verdict {
+        Verdict::Harmless(_) | Verdict::Covered => 0,
+        Verdict::NotAssessed(_) => 1,
+        Verdict::Harmful(_) => 2,
+    };
+    verdicts.max_by_key(weight).unwrap_or(UNKNOWN)
+}
+
+/// The TLS settings of a process. RocketMQ applies them to every port and every outgoing connection.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Tls {
+    accepts_encrypted: bool,
+    accepts_plaintext: bool,
+    dials_encrypted: bool,
+}
+
+impl Tls {
+    /// Returns `None` for a mode that is not one of RocketMQ's.
+    fn new(view: &View<'_>) -> Option<Self> {
+        let value = |option: &str| {
+            view.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())
+        };
+        let (accepts_encrypted, accepts_plaintext) = match value("-Dtls.server.mode=") {
+            Some("disabled") => (false, true),
+            Some("permissive") | None => (true, true),
+            Some("enforcing") => (true, false),
+            Some(_) => return None,
+        };
+        Some(Self { accepts_encrypted, accepts_plaintext, dials_encrypted: value("-Dtls.enable=") == Some("true") })
+    }
+
+    fn can_dial(self, server: Self) -> bool {
+        if self.dials_encrypted { server.accepts_encrypted } else { server.accepts_plaintext }
+    }
+}
+
+pub(in crate::analysis::plan) fn is_tls_switched(pair: &Pair<'_>) -> bool {
+    Tls::new(&pair.old) != Tls::new(&pair.new)
+}
+
+fn tls(pair: &Pair<'_>) -> Verdict {
+    let (Some(old), Some(new)) = (Tls::new(&pair.old), Tls::new(&pair.new)) else { return UNKNOWN };
+    let is_step_skipped = !old.can_dial(new) || !new.can_dial(old);
+    let message = match () {
+        () if old.accepts_plaintext && !new.accepts_plaintext => {
+            say!("Clients without TLS can no longer send or receive")
+        }
+        () if old.accepts_encrypted && !new.accepts_encrypted => say!("Clients with TLS can no longer send or receive"),
+        () if is_step_skipped => say!(
+            "Old and new Pods cannot connect to each other until the rollout ends: a step of the TLS switch is skipped"
+        ),
+        () => {
+            return harmless_if(
+                pair.is_rendered(),
+                "old and new Pods accept each other's connections, provided that the certificate's Secret exists",
+            );
+        }
+    };
+    let effect = Effect::new(Severity::Stop, message);
+    let help = say!(
+        "Old and new Pods cannot connect to each other either. Apply one `tls.mode` at a time, in this order or its reverse: `offered`, `preferred`, `required`"
+    );
+    if is_step_skipped { effect.help(help) } else { effect }.into()
+}

@@ -1,0 +1,226 @@
+//! Assesses the RocketMQ workloads that exist on both sides, together with the config files that they read.
+
+mod container;
+mod image;
+mod jvm;
+mod placement;
+mod pod;
+pub(super) mod scaling;
+mod storage;
+
+use super::comparison::{Comparison, Pair};
+use super::diff::Change;
+use super::ledger::{Ledger, Rank};
+use super::objects::{auxiliary_change, auxiliary_restart, metadata};
+use super::rollout::{Rollout, Strategy};
+use super::transition::Transition;
+use super::verdict::{UNKNOWN, Verdict, harmful, harmless_if, unknown};
+use super::{Effect, Severity, config, rejection};
+use crate::analysis::discovery::Workload;
+use crate::diagnostic::say;
+pub(super) use jvm::is_tls_switched;
+pub(super) use storage::Store;
+
+/// A workload on both sides, with what is known about it as a whole.
+pub(super) struct Context<'a> {
+    pub(super) pair: &'a Pair<'a>,
+    pub(super) old: &'a Workload,
+    pub(super) new: &'a Workload,
+    pub(super) store: storage::Store,
+    /// True if the config files of all its servers are known on both sides.
+    pub(super) has_known_config: bool,
+}
+
+/// The verdicts on the changes of one workload.
+type Verdicts = Vec<(String, Verdict)>;
+
+pub(super) fn assess<'a>(sides: &'a Comparison<'a>, ledger: &mut Ledger) -> Transition<'a> {
+    let mut transition = Transition::default();
+    for (old, new) in sides.applied() {
+        let Some(old) = old.filter(|old| sides.old.workload(old).is_some() && sides.new.workload(new).is_some()) else {
+            continue;
+        };
+        assess_workload(&Pair::new(sides, old, new), &mut transition, ledger);
+    }
+    transition
+}
+
+fn assess_workload<'a>(pair: &Pair<'a>, transition: &mut Transition<'a>, ledger: &mut Ledger) {
+    let Some([old, new]) = pair.workloads() else { return };
+    let label = pair.new.object.label();
+    let (rejected, changes): (Vec<Change<'_>>, _) =
+        pair.changes().into_iter().partition(|change| rejection::is_rejected(pair, change));
+    if rejected.is_empty() && changes.is_empty() {
+        ledger.result.plan.same += 1;
+    } else {
+        ledger.changed.push(label.clone());
+    }
+    let files = config::file_pairs(pair, transition);
+    let context = Context { pair, old, new, store: storage::compare(pair), has_known_config: files.is_some() };
+    let settings = files.map_or_else(Vec::new, |files| config::settings(&context, &files));
+    let (template, others): (Vec<&Change<'_>>, Vec<_>) =
+        changes.iter().partition(|change| pod_path(pair, &change.path()).is_some());
+    let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), verdict(&context, change))).collect();
+    if !pair.new.is_auxiliary() {
+        verdicts.extend(template.iter().map(|change| (change.text(), pod::verdict(&context, change))));
+    }
+    if let storage::Store::Moved(effect) = &context.store {
+        verdicts.push((String::new(), effect.clone().into()));
+    }
+    let rejection = (!rejected.is_empty()).then(|| rejection::explain(pair, &rejected));
+    if let Some(effect) = rejection.or_else(|| rejection::schema(Some(&pair.old), &pair.new)) {
+        transition.rejected.insert(new.place.document);
+        // A ConfigMap that keeps its name is applied all the same, and the old Pods read it when they next start.
+        if config::is_updated_in_place(pair) {
+            record(&label, deferred(settings), ledger);
+        } else {
+            verdicts.extend(settings);
+        }
+        return ledger.add(Rank::Direct, &label, with_workaround(effect, &verdicts));
+    }
+    record(&label, verdicts, ledger);
+    transition.rollouts.extend(restart(pair, &context, &template, settings, ledger));
+}
+
+/// Decides whether changes of the template and of config keys restart the Pods now, and returns the rollout of servers.
+fn restart<'a>(
+    pair: &Pair<'a>,
+    context: &Context<'_>,
+    template: &[&Change<'_>],
+    settings: Verdicts,
+    ledger: &mut Ledger,
+) -> Option<Rollout<'a>> {
+    let label = pair.new.object.label();
+    // The changed keys say more than the checksum of their file.
+    let is_checksum = |change: &Change<'_>| change.path().last().is_some_and(|key| metadata::is_checksum(key));
+    let shown = template.iter().filter(|change| settings.is_empty() || !is_checksum(change));
+    let reasons: Vec<String> =
+        shown.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
+    let is_replaced = !template.is_empty() || (context.new.is_reloaded && !settings.is_empty());
+    let strategy = Strategy::new(&pair.new.value, context.new.count());
+    let is_restarted = is_replaced && strategy != Strategy::Manual;
+    record(&label, if is_restarted { settings } else { deferred(settings) }, ledger);
+    if !reasons.is_empty() && (!is_restarted || strategy.is_partial()) {
+        let message = say!(
+            "Some or all of these Pods are not restarted now, so the change takes effect only at their next restart"
+        );
+        ledger.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
+    }
+    if !is_restarted {
+        return None;
+    }
+    ledger.result.restarts.push(label.clone());
+    if pair.new.is_auxiliary() {
+        ledger.add(Rank::Routine, &label, auxiliary_restart().with_changes(reasons));
+        return None;
+    }
+    for verdict in storage::on_restart(context).into_iter().chain(placement::on_restart(context)) {
+        ledger.record(&label, String::new(), verdict);
+    }
+    Some(Rollout::new(pair, pair.workloads()?, strategy, template, reasons))
+}
+
+fn record(label: &str, verdicts: Verdicts, ledger: &mut Ledger) {
+    for (text, verdict) in verdicts {
+        ledger.record(label, text, verdict);
+    }
+}
+
+/// Marks the effects of config keys that running Pods have not read yet.
+fn deferred(mut settings: Verdicts) -> Verdicts {
+    for (_, verdict) in &mut settings {
+        if let Verdict::Harmful(effect) = verdict {
+            effect.message = say!("When the Pods next restart: {}", effect.message);
+        }
+    }
+    settings
+}
+
+/// Adds to a rejection what the rest of the change would do if the object were recreated.
+fn with_workaround(rejection: Effect, verdicts: &Verdicts) -> Effect {
+    let effects = verdicts
+        .iter()
+        .filter_map(|(_, verdict)| if let Verdict::Harmful(effect) = verdict { Some(effect) } else { None });
+    match effects.rev().max_by_key(|effect| effect.severity) {
+        Some(worst) if worst.severity > Severity::Refused => Effect {
+            message: say!("Kubernetes will reject this. If you work around the rejection: {}", worst.message),
+            help: worst.help.clone(),
+            guide: worst.guide,
+            ..rejection
+        },
+        Some(worst) if worst.severity >= Severity::Restart => {
+            rejection.help(say!("If you work around the rejection: {}", worst.message))
+        }
+        _ => rejection,
+    }
+}
+
+/// Returns a path relative to the Pod, if changing it replaces Pods.
+fn pod_path<'p, 's>(pair: &Pair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str]> {
+    match path {
+        ["spec", "template", rest @ ..] if pair.new.workload()?.operated.is_none() => Some(rest),
+        ["spec", ..] if pair.new.kind() == "Pod" => Some(path),
+        _ => None,
+    }
+}
+
+/// The table for the fields of a workload outside its Pod template.
+fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+    let pair = context.pair;
+    let path = change.path();
+    match path.as_slice() {
+        ["apiVersion"] => metadata::api_version(pair),
+        ["metadata", rest @ ..] => metadata::of_object(pair, rest),
+        _ if pair.new.is_auxiliary() && context.new.operated.is_none() => auxiliary_change(),
+        _ if !matches!(pair.new.kind(), "StatefulSet" | "Deployment" | "DaemonSet") => {
+            unknown(say!("an operator decides what happens to the Pods"))
+        }
+        ["spec", "replicas"] => scaling::resized(context),
+        ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
+            Verdict::Harmless("it does not affect the Pods")
+        }
+        ["spec", "minReadySeconds"] => harmless_if(change.is_raised(), "rollouts only become slower"),
+        ["spec", "persistentVolumeClaimRetentionPolicy", _] if change.new == "Delete" => harmful(
+            Severity::Behind,
+            say!("From now on, scaling down or deleting this StatefulSet deletes PVCs and their data"),
+        ),
+        ["spec", "persistentVolumeClaimRetentionPolicy", _] => {
+            harmless_if(change.old == "Delete", "it protects the data")
+        }
+        ["spec", _, "type"]
+            if !change.is_one_of(&[
+                "RollingUpdate",
+                if context.new.identity.kind == "Deployment" { "Recreate" } else { "OnDelete" },
+            ]) =>
+        {
+            UNKNOWN
+        }
+        ["spec", "updateStrategy" | "strategy" | "paused", ..] => strategy(context),
+        _ => UNKNOWN,
+    }
+}
+
+/// Assesses a changed update strategy. `rollout` assesses a restart that it governs now.
+fn strategy(context: &Context<'_>) -> Verdict {
+    let pair = context.pair;
+    let [old, new] = [&pair.old, &pair.new].map(|view| Strategy::new(&view.value, context.new.count()));
+    match new {
+        _ if old == new => Verdict::Harmless("rollouts replace the Pods in the same way"),
+        _ if new == Strategy::Manual || new.is_partial() && !old.is_partial() => harmful(
+            Severity::Behind,
+            say!("From now on, changes of the Pod template no longer restart all of these Pods"),
+        ),
+        _ if (old == Strategy::Manual || old.is_partial())
+            && !pair.old.side.status.is_up_to_date(&context.old.identity) =>
+        {
+            unknown(say!("Pods with a pending update restart now"))
+        }
+        _ if new.unavailable() > old.unavailable().max(1) => {
+            harmful(Severity::Behind, say!("From now on, a rollout stops {} of these Pods at once", new.unavailable()))
+        }
+        _ => harmless_if(
+            new.unavailable() > 0 || context.store == storage::Store::None,
+            "rollouts stop at most as many Pods as before",
+        ),
+    }
+}

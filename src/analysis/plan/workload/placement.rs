@@ -1,0 +1,90 @@
+//! The table for scheduling constraints, and the conditions under which a restarted Pod stays Pending.
+
+use serde_json::Value;
+
+use super::{Context, Store};
+use crate::analysis::discovery::Nodes;
+use crate::analysis::plan::Severity;
+use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::json::Lookup;
+use crate::analysis::plan::verdict::{Verdict, harmful, harmless_if, unknown};
+use crate::diagnostic::say;
+use crate::values::PersistenceType;
+
+const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+
+pub(super) fn verdict(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+    let is_soft = |constraint: &Value| constraint.at("whenUnsatisfiable") == "ScheduleAnyway";
+    match path {
+        ["affinity", _, PREFERRED, ..] => Verdict::Harmless("a preference never blocks scheduling"),
+        ["affinity", "podAntiAffinity", _, _] if change.is_removal() => {
+            Verdict::Harmless("`rmq survives` assesses the weaker placement")
+        }
+        ["tolerations", _] => harmless_if(change.is_addition(), "the Pods can run on more nodes"),
+        ["topologySpreadConstraints", _] if change.is_removal() || is_soft(change.new) => {
+            Verdict::Harmless("it never blocks scheduling")
+        }
+        ["nodeSelector" | "nodeName", ..] | ["affinity", "nodeAffinity", ..] => node(context, change),
+        _ => depends_on_nodes(),
+    }
+}
+
+fn depends_on_nodes() -> Verdict {
+    unknown(say!(
+        "a Pod stays Pending if no node satisfies this, and existing volumes stay in their zone or on their node"
+    ))
+}
+
+fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+    let (old, new) = (context.old, context.new);
+    let found = &context.pair.old.side.found;
+    let is_on_node =
+        context.pair.old.parts().any(|part| {
+            found.keeps_files(part) && matches!(found.store_of(part), Ok((PersistenceType::Local, Some(_))))
+        });
+    if is_on_node && old.node.is_some() && old.node != new.node {
+        return harmful(
+            Severity::Unread,
+            say!("The store stays on the old node, so a Pod that starts on another node has none of its data"),
+        );
+    }
+    let Some(node) = &new.node else {
+        return if change.is_removal() && !is_on_node && new.nodes == Nodes::Any {
+            Verdict::Harmless("the Pods can run on more nodes")
+        } else {
+            depends_on_nodes()
+        };
+    };
+    let is_bound_elsewhere = old.node.is_none()
+        && (0..old.pods()).any(|ordinal| found.node_of(old, ordinal).is_some_and(|bound| bound != node));
+    if is_bound_elsewhere || (new.count() > 1 && new.keeps_apart(new)) {
+        let message = say!(
+            "The rollout stalls with a Pending Pod: its volume or its anti-affinity keeps it off the node `{}`",
+            node
+        );
+        return harmful(Severity::Stop, message);
+    }
+    depends_on_nodes()
+}
+
+/// Returns the effect of cordoned nodes on a restart.
+pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
+    let (status, new) = (&context.pair.old.side.status, context.new);
+    if status.cordoned.is_empty() {
+        return None;
+    }
+    let found = &context.pair.new.side.found;
+    let is_pinned_there =
+        (0..new.pods()).any(|ordinal| found.node_of(new, ordinal).is_some_and(|node| status.cordoned.contains(node)));
+    let needed = if new.keeps_apart(new) { new.count() } else { 1 };
+    if is_pinned_there || status.schedulable < needed {
+        return Some(harmful(
+            Severity::Stop,
+            say!("The rollout stalls with a Pending Pod: the node that it needs is cordoned"),
+        ));
+    }
+    let runs_there = (0..new.pods())
+        .any(|ordinal| status.placement.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned.contains(node)));
+    (runs_there && context.store != Store::None)
+        .then(|| unknown(say!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
+}

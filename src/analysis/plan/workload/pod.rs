@@ -1,0 +1,203 @@
+//! The table for the Pod template of a RocketMQ server. "Harmless" here means: no effect beyond the restart.
+
+use serde_json::Value;
+
+use super::storage::Store;
+use super::{Context, container, jvm, placement, pod_path};
+use crate::analysis::discovery::Image;
+use crate::analysis::plan::comparison::{Pair, View};
+use crate::analysis::plan::diff::Change;
+use crate::analysis::plan::json::Lookup;
+use crate::analysis::plan::objects::metadata;
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, covered_if, harmful, harmless_if, unknown};
+use crate::analysis::plan::{Effect, Severity, agent};
+use crate::diagnostic::say;
+
+/// The names of the coordinator sidecar. The second is used if a user's container has the first.
+const COORDINATOR: [&str; 2] = ["coordinator", "rmq-coordinator"];
+
+pub(super) fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+    let path = change.path();
+    match pod_path(context.pair, &path) {
+        Some(["metadata", rest @ ..]) => metadata::of_pod(context.pair, rest),
+        Some(["spec", rest @ ..]) => {
+            agent::pod(context.pair, rest, change).unwrap_or_else(|| spec(context, rest, change))
+        }
+        _ => UNKNOWN,
+    }
+}
+
+fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+    let is_rendered = context.pair.is_rendered();
+    match path {
+        ["volumes" | "tolerations" | "imagePullSecrets"] if change.is_reordered => {
+            Verdict::Harmless("the order has no meaning")
+        }
+        ["containers", name, rest @ ..]
+            if is_rendered && COORDINATOR.contains(name) && matches!(rest, [] | ["args", "1"]) =>
+        {
+            coordinator(context, change)
+        }
+        ["initContainers", "credentials"] if is_rendered => covered_if(context.pair.sides.acl_switch().is_some()),
+        // It only refuses to start a broker whose name is in use. The key `namesrvAddr` carries the effect.
+        ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
+            Verdict::Covered
+        }
+        [list @ ("containers" | "initContainers"), name, rest @ ..] if !rest.is_empty() => {
+            container::verdict(context, [list, name], rest, change)
+        }
+        ["volumes", name, rest @ ..] => volume(context, name, rest, change),
+        ["nodeSelector" | "nodeName" | "affinity" | "topologySpreadConstraints" | "tolerations", ..] => {
+            placement::verdict(context, path, change)
+        }
+        ["securityContext", rest @ ..] => security_context(context, rest, change),
+        ["terminationGracePeriodSeconds"] => harmless_if(change.is_raised(), "servers get more time to stop"),
+        ["imagePullSecrets", _] => harmless_if(change.is_addition(), "the existing pull secrets still apply"),
+        ["automountServiceAccountToken" | "enableServiceLinks"] => {
+            harmless_if(is_rendered, "RocketMQ does not use the Kubernetes API")
+        }
+        ["hostNetwork"] => harmful(
+            Severity::Clients,
+            say!(
+                "The Pods enter or leave the host network, so different firewall rules and NetworkPolicies apply to them"
+            ),
+        ),
+        ["dnsPolicy"] => harmless_if(
+            context.new.has_cluster_dns && !context.new.is_on_host_network || change.new == "ClusterFirstWithHostNet",
+            "the Pods use the cluster DNS",
+        ),
+        ["priorityClassName" | "runtimeClassName" | "serviceAccountName" | "serviceAccount"] => {
+            unknown(say!("the new Pods are not created unless the named object exists"))
+        }
+        _ => UNKNOWN,
+    }
+}
+
+/// Returns true if `rmq` adds or removes the coordinator. It changes the broker's probes at the same time.
+pub(super) fn is_coordinator_switched(pair: &Pair<'_>) -> bool {
+    let has_coordinator = |view: &View<'_>| {
+        view.value
+            .pod_spec()
+            .items("containers")
+            .iter()
+            .any(|container| container.text("name").is_some_and(|name| COORDINATOR.contains(&name)))
+    };
+    pair.is_rendered() && has_coordinator(&pair.old) != has_coordinator(&pair.new)
+}
+
+fn coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
+    // The argument lists the features that are switched off.
+    if !change.is_removal() && change.new.as_str().is_none_or(str::is_empty) {
+        return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
+    }
+    let [_, version] = context.pair.versions();
+    let has_failover = context
+        .pair
+        .new
+        .side
+        .analysis
+        .group(context.new, &context.new.pod_name(0))
+        .is_none_or(|(_, group)| group.has_failover());
+    if !has_failover && version.is_some_and(|version| !version.replicas_miss_positions()) {
+        return Verdict::Harmless("this version replicates consumer offsets by itself");
+    }
+    harmful(
+        Severity::Restart,
+        say!(
+            "The coordinator is switched off in whole or in part: failovers take longer, and some faults need manual repair"
+        ),
+    )
+}
+
+fn volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>) -> Verdict {
+    let (pair, is_rendered) = (context.pair, context.pair.is_rendered());
+    let has_secret = |volume: &Value| !volume.at("secret").is_null() || !volume.at("projected").is_null();
+    match (name, path) {
+        ("certificate", []) if is_rendered => covered_if(jvm::is_tls_switched(pair)),
+        ("secrets" | "credentials", []) if is_rendered && pair.sides.acl_switch().is_some() => Verdict::Covered,
+        ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => credentials(pair, file, rest),
+        // `objects` compares the files of a ConfigMap with those of the one that it replaces.
+        (_, ["configMap", "name"]) => {
+            let [Some(old), Some(new)] = change.values() else { return UNKNOWN };
+            let (before, after) = (pair.old.side, pair.new.side);
+            covered_if(
+                context.has_known_config
+                    && before.has("ConfigMap", &old)
+                    && after.has("ConfigMap", &new)
+                    && !before.has("ConfigMap", &new),
+            )
+        }
+        // `rmq` fits the log rotation to the volume.
+        (_, ["emptyDir", "sizeLimit"]) => harmless_if(
+            change.is_raised()
+                || change.is_removal()
+                || (is_rendered && name == "logs" && !change.amounts().contains(&None)),
+            "the volume stays large enough",
+        ),
+        (_, ["secret" | "projected", ..]) => unknown_secret(),
+        (_, []) if has_secret(change.old) || has_secret(change.new) => unknown_secret(),
+        (_, ["persistentVolumeClaim" | "hostPath" | "nfs" | "emptyDir", ..]) => {
+            covered_if(matches!(context.store, Store::Moved(_)))
+        }
+        _ => UNKNOWN,
+    }
+}
+
+fn unknown_secret() -> Verdict {
+    unknown(say!("the contents of the Secret are not compared"))
+}
+
+/// Assesses a Secret that `rmq` projects into the file `USER/password`, or into `admin/username` and its password.
+fn credentials(pair: &Pair<'_>, file: &str, path: &[&str]) -> Verdict {
+    let [old, new] = [&pair.old, &pair.new].map(|view| view.value.at("spec.template.metadata.annotations"));
+    let (severity, message) = match path {
+        ["secret", "name"] if file == "admin/username" => (
+            Severity::Stop,
+            say!(
+                "Components can no longer authenticate if the new Secret has different credentials: brokers keep the existing admin user"
+            ),
+        ),
+        ["secret", "name"] if file.ends_with("/password") => (
+            Severity::Behind,
+            say!("The password in the new Secret does not take effect: brokers never change an existing ACL user"),
+        ),
+        // The ACL file, whose checksum is among the annotations, lists the same users.
+        [] if file.ends_with("/password") && old != new => return Verdict::Covered,
+        _ => return unknown_secret(),
+    };
+    Effect::new(severity, message).guide("renew.md").into()
+}
+
+/// Assesses a path below the `securityContext` of a Pod or container.
+pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+    let pod = context.pair.new.value.pod_spec();
+    let contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));
+    match path {
+        ["runAsUser" | "runAsNonRoot"]
+            if contexts().any(|own| own.at("runAsNonRoot") == true)
+                && contexts().all(|own| own.at("runAsUser").is_null()) =>
+        {
+            let is_official = context.pair.new.parts().all(|part| part.image().is_some_and(Image::is_official));
+            if !is_official {
+                return unknown(say!("`runAsNonRoot` needs a numeric user, and only the image can provide one now"));
+            }
+            harmful(
+                Severity::Stop,
+                say!(
+                    "The new Pods do not start unless the platform assigns a user, as OpenShift does: `runAsNonRoot` cannot verify the image's named user"
+                ),
+            )
+        }
+        ["runAsUser" | "runAsGroup" | "fsGroup"] => {
+            unknown(say!("existing files keep their owner, so the server may be unable to write them"))
+        }
+        ["allowPrivilegeEscalation"] => Verdict::Harmless("RocketMQ does not depend on it"),
+        ["fsGroupChangePolicy"] => {
+            harmless_if(change.is_one_of(&["OnRootMismatch"]) && !change.is_removal(), "volumes are mounted sooner")
+        }
+        ["seccompProfile", "type"] => {
+            harmless_if(change.new == "RuntimeDefault", "RocketMQ runs under the default seccomp profile")
+        }
+        _ => UNKNOWN,
+    }
+}

@@ -1,0 +1,236 @@
+//! Assesses Pods that are added or removed, by a change of `replicas` or with their workload.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use super::Context;
+use crate::analysis::discovery::Workload;
+use crate::analysis::discovery::volume::VolumeSource;
+use crate::analysis::plan::comparison::{Comparison, View};
+use crate::analysis::plan::json::Lookup;
+use crate::analysis::plan::side::{Side, label};
+use crate::analysis::plan::verdict::{UNKNOWN, Verdict, harmful, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::cluster::Role;
+use crate::diagnostic::{Sentence, say};
+
+pub(super) fn resized(context: &Context<'_>) -> Verdict {
+    let (pair, old, new) = (context.pair, context.old, context.new);
+    if new.count() > old.count() {
+        return grown(pair.sides, &pair.new, new, old.pods()..new.pods());
+    }
+    let deletes_claims = pair.new.value.at("spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
+    let leaving =
+        Leaving { sides: pair.sides, view: &pair.old, workload: old, ordinals: new.pods()..old.pods(), deletes_claims };
+    match leaving.verdict() {
+        Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
+            Severity::Stop,
+            say!("These brokers are scaled to zero: they accept and deliver no messages until they return"),
+        ),
+        Some(verdict) => verdict,
+        None => Effect::new(Severity::Small, say!("Pods are removed; their clients reconnect to the remaining ones"))
+            .with_changes(leaving.pods())
+            .into(),
+    }
+}
+
+pub(in crate::analysis::plan) fn added(sides: &Comparison<'_>, view: &View<'_>) -> Verdict {
+    view.workload().map_or(UNKNOWN, |workload| grown(sides, view, workload, 0..workload.pods()))
+}
+
+/// Returns `None` if the remaining servers take over, so that the object is merely orphaned.
+pub(in crate::analysis::plan) fn removed(sides: &Comparison<'_>, view: &View<'_>) -> Option<Verdict> {
+    let workload = view.workload()?;
+    let deletes_claims = view.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
+    Leaving { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.verdict()
+}
+
+/// Returns true if a Pod of a side mounts the PVC.
+pub(in crate::analysis::plan) fn has_claim(side: &Side<'_>, claim: &str) -> bool {
+    let has_pod = |(start, _): (usize, &str)| {
+        let (name, ordinal) = claim.get(start + 1..)?.rsplit_once('-')?;
+        let workload = side.workload(side.named("StatefulSet", name).next()?)?;
+        Some(ordinal.parse::<u32>().ok()? < workload.count())
+    };
+    let references = side.references();
+    references.objects.contains(&label("PersistentVolumeClaim", claim))
+        || references.is_mounted(claim) && claim.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
+}
+
+/// Lists the Pods of a StatefulSet, with their PVCs if `with_claims`, each after `sign`.
+fn pods(workload: &Workload, ordinals: Range<u32>, sign: char, with_claims: bool) -> Vec<String> {
+    let templates = workload.volumes.iter().filter(|volume| with_claims && volume.source == VolumeSource::Claim(None));
+    let line = |ordinal| {
+        let pod = workload.pod_name(ordinal);
+        let claims = templates.clone().map(|volume| format!(", PersistentVolumeClaim {}-{pod}", volume.name));
+        [format!("{sign} Pod {pod}")].into_iter().chain(claims).collect()
+    };
+    ordinals.filter(|_| workload.is_stateful()).map(line).collect()
+}
+
+fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals: Range<u32>) -> Verdict {
+    let small = |message| {
+        let effect = Effect::new(Severity::Small, message).with_changes(pods(workload, ordinals.clone(), '+', true));
+        let needs_nodes = sides.old.status.schedulable == 0 && workload.count() > 1 && workload.keeps_apart(workload);
+        if needs_nodes {
+            effect.help(say!("Pods with required anti-affinity stay Pending unless each gets its own node"))
+        } else {
+            effect
+        }
+    };
+    if workload.operated.is_some() {
+        return unknown(say!("an operator decides what happens to the Pods"));
+    }
+    let nodes = sides.old.status.schedulable;
+    if nodes > 0 && nodes < workload.count() && workload.keeps_apart(workload) {
+        return harmful(
+            Severity::Stop,
+            say!(
+                "New Pods stay Pending and block rollouts: their anti-affinity needs {} nodes, and {} are schedulable",
+                workload.count(),
+                nodes
+            ),
+        );
+    }
+    if view.part(Role::Broker).is_none() {
+        return small(say!("Pods are added")).into();
+    }
+    let groups: Option<Vec<_>> =
+        ordinals.clone().map(|ordinal| view.side.analysis.group(workload, &workload.pod_name(ordinal))).collect();
+    let Some(groups) = groups else {
+        return unknown(say!("the manifests do not show which broker group these Pods belong to"));
+    };
+    let mut seen = BTreeSet::new();
+    let existed = |pod: &String| sides.old.analysis.counterpart(workload, pod).is_some();
+    if groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed)) {
+        return small(say!("Broker replicas are added, and replicate from their master")).into();
+    }
+    small(say!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
+        .guide("groups.md")
+        .into()
+}
+
+/// Pods that exist only on the old side.
+struct Leaving<'a> {
+    sides: &'a Comparison<'a>,
+    view: &'a View<'a>,
+    workload: &'a Workload,
+    ordinals: Range<u32>,
+    deletes_claims: bool,
+}
+
+impl Leaving<'_> {
+    fn pods(&self) -> Vec<String> {
+        pods(self.workload, self.ordinals.clone(), '-', self.deletes_claims)
+    }
+
+    fn effect(&self, severity: Severity, message: Sentence) -> Effect {
+        Effect::new(severity, message).with_changes(self.pods())
+    }
+
+    fn verdict(&self) -> Option<Verdict> {
+        let is_last = |role| {
+            self.view.part(role).is_some() && self.sides.new.servers(role).all(|(workload, _)| workload.count() == 0)
+        };
+        let effect = match () {
+            () if self.ordinals.is_empty() => return None,
+            () if self.view.part(Role::Broker).is_some() => return Some(self.brokers()),
+            () if is_last(Role::NameServer) => {
+                self.effect(Severity::Stop, say!("No name server remains: clients cannot look up any broker"))
+            }
+            () if is_last(Role::Proxy) => self.effect(
+                Severity::Stop,
+                say!("No proxy remains: gRPC clients and other clients of the proxies can no longer send or receive"),
+            ),
+            () if self.view.parts().any(|part| self.view.side.found.keeps_files(part)) => {
+                return Some(self.controllers());
+            }
+            () => return None,
+        };
+        Some(effect.into())
+    }
+
+    fn controllers(&self) -> Verdict {
+        if self.view.part(Role::Proxy).is_some() {
+            return unknown(say!("these proxies run a broker in the same process"));
+        }
+        // If the list of peers shrinks too, `config` reports the transition.
+        let new = self.sides.new;
+        let mut parts =
+            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.found.parts_of(workload));
+        let peers = parts.find_map(|part| new.found.common_setting(part, "controllerDLegerPeers"));
+        let peers =
+            peers.and_then(|peers| u32::try_from(peers.split(';').count()).ok()).unwrap_or(self.workload.count());
+        if self.ordinals.start > peers / 2 {
+            return self
+                .effect(
+                    Severity::Restart,
+                    say!("Controllers are removed, so the remaining ones tolerate fewer failures"),
+                )
+                .into();
+        }
+        self.effect(Severity::Stop, say!("The controllers lose their quorum, so no master can be elected")).into()
+    }
+
+    fn brokers(&self) -> Verdict {
+        let (old, new) = (&self.sides.old.analysis, &self.sides.new.analysis);
+        let (mut worst, mut remaining): (Option<Effect>, _) = (None, BTreeMap::new());
+        for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
+            let (left, is_master, quorum) = match old.group(self.workload, &pod) {
+                Some((index, group)) => {
+                    let (left, kept) = *remaining.entry(index).or_insert_with(|| {
+                        let mut kept = group.pods.iter().filter_map(|pod| new.counterpart(self.workload, pod));
+                        let first = kept.next();
+                        (first.into_iter().chain(kept).count(), first)
+                    });
+                    (left, group.depends_on(&pod), kept.map_or(0, |group| group.quorum))
+                }
+                // Without a successor, all brokers of this workload leave.
+                None if self.ordinals.start == 0 => (0, false, 0),
+                None => {
+                    return unknown(say!(
+                        "the manifests do not show whether other brokers have the messages of the removed Pods"
+                    ));
+                }
+            };
+            let (severity, message) = self.consequence(left, is_master, quorum);
+            if worst.as_ref().is_none_or(|worst| severity > worst.severity) {
+                worst = Some(self.effect(severity, message));
+            }
+        }
+        worst.map_or(UNKNOWN, |effect| {
+            let help = say!("Make the group read-only and let consumers catch up first");
+            if effect.severity > Severity::Stop { effect.help(help).guide("groups.md") } else { effect }.into()
+        })
+    }
+
+    /// `left` members of the group remain, of which `quorum` must run.
+    fn consequence(&self, left: usize, is_master: bool, quorum: u32) -> (Severity, Sentence) {
+        match left {
+            0 if self.deletes_claims => (
+                Severity::Loss,
+                say!("Messages are lost: the retention policy deletes the PVCs together with these brokers"),
+            ),
+            0 if self.workload.loss.is_some() => {
+                (Severity::Loss, say!("Messages are lost: the store of these brokers does not outlive their Pods"))
+            }
+            0 => (
+                Severity::Unread,
+                say!(
+                    "Brokers are removed, and their unconsumed messages stay on their volumes where no consumer can read them"
+                ),
+            ),
+            _ if is_master => (
+                Severity::Stop,
+                say!("The master is removed, and this mode has no failover: its group stops accepting messages"),
+            ),
+            _ if u32::try_from(left).is_ok_and(|left| left < quorum) => {
+                (Severity::Stop, say!("Too few brokers remain in the group to acknowledge a message"))
+            }
+            _ if self.deletes_claims => {
+                (Severity::Restart, say!("Broker replicas are removed, and the retention policy deletes their PVCs"))
+            }
+            _ => (Severity::Restart, say!("Broker replicas are removed; sending pauses if the master is among them")),
+        }
+    }
+}

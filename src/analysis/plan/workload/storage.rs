@@ -1,0 +1,89 @@
+//! Whether brokers and controllers find their data again after a restart.
+
+use super::Context;
+use crate::analysis::discovery::{ELECTING, entries};
+use crate::analysis::plan::comparison::Pair;
+use crate::analysis::plan::verdict::{Verdict, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::cluster::Role;
+use crate::diagnostic::say;
+use crate::values::PersistenceType;
+
+/// What happens to the store of a workload.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(in crate::analysis::plan) enum Store {
+    /// Its servers keep no data.
+    None,
+    /// Its brokers keep the same directories on the same volumes.
+    Same,
+    /// The manifests do not show where the data is on one side or both.
+    Unknown,
+    Moved(Effect),
+}
+
+pub(super) fn compare(pair: &Pair<'_>) -> Store {
+    let (old, new) = (pair.old.side, pair.new.side);
+    let (Some([one, other]), Some([before, after])) = (pair.parts(Role::Broker), pair.workloads()) else {
+        return if pair.old.parts().any(|part| old.found.keeps_files(part)) { Store::Unknown } else { Store::None };
+    };
+    // Without Pods, no config file can be attributed to the workload.
+    if before.count() == 0 || after.count() == 0 {
+        return Store::Unknown;
+    }
+    let lost = |message, help| Effect::new(Severity::Loss, message).help(help);
+    match (entries(&old.found, old.sources, one), entries(&new.found, new.sources, other)) {
+        (Ok(before), Ok(after)) if ELECTING.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
+            let message =
+                say!("Messages are lost: brokers in the new replication mode do not read the store of the old one");
+            return Store::Moved(
+                lost(message, say!("Create a new cluster and migrate your applications")).guide("move.md"),
+            );
+        }
+        (Ok(_), Ok(_)) | (Err(_), Err(_)) => {}
+        // The unknown file may name the same directory as the known one.
+        _ => return Store::Unknown,
+    }
+    let mut store = Store::Unknown;
+    for pod in 0..before.pods().min(after.pods()) {
+        let (kept, used) = (old.found.kept_folders(one, pod), new.found.kept_folders(other, pod));
+        if kept.iter().any(|directory| !used.contains(directory)) {
+            let message = if after.loss.is_some() && (before.loss.is_none() || used.is_empty()) {
+                say!("Messages are lost: the store is no longer on a persistent volume")
+            } else {
+                say!("Messages are lost: these brokers start with an empty store, and the old one stays where it was")
+            };
+            return Store::Moved(lost(message, say!("Keep the path and the volume of the store")));
+        }
+        if !kept.is_empty() {
+            store = Store::Same;
+        }
+    }
+    store
+}
+
+/// Returns what a restart does to a store that is not persistent.
+pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
+    let reason = context.old.loss.clone().filter(|_| !matches!(context.store, Store::Moved(_)))?;
+    let (view, found) = (&context.pair.old, &context.pair.old.side.found);
+    let part = view.parts().find(|part| found.keeps_files(part))?;
+    let is_broker = !matches!(part.role, Role::Controller | Role::NameServer);
+    let effect = match found.store_of(part) {
+        Err(_) => return Some(unknown(reason)),
+        Ok((PersistenceType::HostPath, _)) => Effect::new(
+            Severity::Unread,
+            say!("A Pod that restarts on another node leaves its data behind: the store is a hostPath volume"),
+        )
+        .help(say!("Pin each Pod to the node that it runs on now")),
+        Ok(_) if is_broker => Effect::new(
+            Severity::Loss,
+            say!("Messages are lost: these brokers restart, and their store is not on a persistent volume"),
+        ),
+        Ok(_) => Effect::new(
+            Severity::Stop,
+            say!(
+                "Controllers can lose their metadata and then refuse every broker: their store is not on a persistent volume"
+            ),
+        ),
+    };
+    Some(effect.into())
+}

@@ -1,0 +1,99 @@
+//! The settings and defects that decide whether acknowledged messages outlast a failure.
+
+use serde::Serialize;
+
+use crate::analysis::lint::checks;
+use crate::cluster::Advertised;
+use crate::cluster::model::Brokers;
+use crate::diagnostic::Code;
+use crate::rocketmq::Version;
+use crate::values::{Mode, PersistenceType};
+
+/// Why acknowledged messages can be lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Cause {
+    /// The store is deleted with its Pod (RMQ601).
+    EphemeralStore,
+    /// DLedger truncates its consume queue after an unclean restart (RMQ301).
+    DledgerRecovery,
+    /// Replicas of this version delete their topics, or never replicate (RMQ405).
+    ReplicationDefect,
+    /// A config key leaves replicas without some messages (RMQ406).
+    IncompleteReplicas,
+    /// The new master may lack messages that the old one acknowledged.
+    Unreplicated,
+    /// Every broker that has a message fails before it is flushed.
+    Unflushed,
+}
+
+impl Cause {
+    /// Returns the finding that reports it.
+    pub(crate) fn code(self) -> Option<Code> {
+        match self {
+            Self::EphemeralStore => Some(checks::STORAGE_EPHEMERAL),
+            Self::DledgerRecovery => Some(checks::DLEDGER_MESSAGE_LOSS),
+            Self::ReplicationDefect => Some(checks::VERSION_UNFIT),
+            Self::IncompleteReplicas => Some(checks::UNPROVEN_KEY),
+            Self::Unreplicated | Self::Unflushed => None,
+        }
+    }
+}
+
+/// When a broker writes a message to disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Flush {
+    /// Before it acknowledges the message.
+    Sync,
+    /// Afterwards.
+    Async,
+    /// Afterwards, whatever `flushDiskType` says.
+    Dledger,
+    Unknown,
+}
+
+pub(super) fn flush(brokers: &Brokers) -> Flush {
+    let mut types = values(brokers, "flushDiskType").peekable();
+    if brokers.is_in(Mode::Dledger) {
+        Flush::Dledger
+    } else if brokers.config.is_err() {
+        Flush::Unknown
+    } else if types.peek().is_some() && types.all(|value| value == "SYNC_FLUSH") {
+        Flush::Sync
+    } else {
+        Flush::Async
+    }
+}
+
+/// Returns the values that the known config files give a key.
+fn values<'a>(brokers: &'a Brokers, key: &'a str) -> impl Iterator<Item = &'a str> {
+    brokers.config.iter().flatten().filter(move |entry| entry.key.value == key).map(|entry| entry.value.trim())
+}
+
+/// Returns true when a known config file enables a switch.
+pub(super) fn is_on(brokers: &Brokers, key: &str) -> bool {
+    values(brokers, key).any(|value| value.eq_ignore_ascii_case("true"))
+}
+
+fn runs(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
+    brokers.version.as_ref().is_ok_and(|version| is_affected(version.value))
+}
+
+/// Returns the known defects of these brokers; a finding reports each of them.
+pub(super) fn defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> {
+    let has_replicas = brokers.is_in(Mode::Controller) || brokers.is_in(Mode::Replicated);
+    let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
+    let never_replicates = brokers.is_in(Mode::Controller)
+        && has_long_name
+        && runs(brokers, |version| version.is_v5() && !version.copies_under_long_names());
+    let all = [
+        (Cause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
+        (Cause::DledgerRecovery, brokers.is_in(Mode::Dledger) && runs(brokers, Version::dledger_loses_messages)),
+        (Cause::ReplicationDefect, never_replicates || (has_replicas && runs(brokers, Version::replicas_lose_topics))),
+        (
+            Cause::IncompleteReplicas,
+            has_replicas && (is_on(brokers, "duplicationEnable") || is_on(brokers, "syncFromLastFile")),
+        ),
+    ];
+    all.into_iter().filter(|(_, applies)| *applies).map(|(cause, _)| cause)
+}

@@ -1,0 +1,48 @@
+//! What `NodeLocal` `DNSCache` needs beside CoreDNS.
+
+use super::{NodeLocal, Order, stock};
+use crate::clients::coredns::PORT;
+use crate::clients::coredns::snippet::{forwarding, zones};
+use crate::cluster::reach::Access;
+use crate::diagnostic::Diagnostics;
+use crate::i18n::Said;
+use crate::yaml::{Value, list, mapping};
+
+const NOTHING: Said = Said(
+    "NodeLocal DNSCache needs nothing more: here it asks CoreDNS for every name\n({}).",
+    "NodeLocal DNSCache 无需另外配置：这里它会向 CoreDNS 查询所有名称\n（{}）。",
+);
+const ASK: Said = Said(
+    "NodeLocal DNSCache asks CoreDNS only for names in {}. This makes it ask for ours:",
+    "NodeLocal DNSCache 只向 CoreDNS 查询 {} 中的名称。以下命令让它也查询这些名称：",
+);
+const PUT: Said = Said(
+    "It puts this server block there; the words in capitals become addresses in its Pods:",
+    "它会加入以下 server block；其中的大写单词会在 Pod 中替换为地址：",
+);
+
+impl Order<'_> {
+    /// Returns comments on the `NodeLocal` `DNSCache` that the manifest of Kubernetes installs, if there is one.
+    pub(super) fn node_local(&self) -> Result<Vec<String>, Diagnostics> {
+        if !self.has_node_local {
+            return Ok(Vec::new());
+        }
+        if let NodeLocal::AsksCoreDns(source) = self.node_local {
+            return Ok(vec![String::new(), self.say(NOTHING, &[source.text(self.language)])]);
+        }
+        // NodeLocal DNSCache replaces these words by the addresses that it listens on, and by that of CoreDNS.
+        let lines = forwarding(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
+        let mut comments = vec![String::new(), self.say(ASK, &[&self.cluster.cluster_domain])];
+        comments.extend(stock::edit(self, "node-local-dns", " --nodelocaldns"));
+        comments.push(self.say(PUT, &[]));
+        comments.extend(lines.iter().map(|line| format!("  {line}")));
+        Ok(comments)
+    }
+}
+
+/// Returns what makes kubespray and `KubeKey` ask a server for the names.
+pub(super) fn asked(cluster: &Access, server: &str, port: &str) -> Result<Value, Diagnostics> {
+    let zones = list(zones(cluster)?.into_iter().map(|zone| Value::from(zone + port)));
+    let servers = list([Value::from(server)]);
+    Ok(list([mapping([("zones", zones), ("nameservers", servers), ("cache", Value::from(30_i64))])]))
+}

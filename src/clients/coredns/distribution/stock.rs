@@ -1,0 +1,186 @@
+//! Distributions in which you edit the Corefile itself, and the Corefile that each of them installs.
+
+use super::object::{config_map, document};
+use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
+use crate::clients::coredns::merge::{Job, Places, merge};
+use crate::clients::coredns::{Strategy, commented};
+use crate::diagnostic::Diagnostics;
+use crate::diagnostic::source::Sources;
+use crate::i18n::Said;
+use crate::yaml::{Node, Value, mapping, write};
+
+/// kubeadm: its Corefile imports nothing.
+pub(super) const KUBEADM: Distribution = Distribution {
+    word: "kubeadm",
+    title: "kubeadm",
+    best: Strategy::Hosts,
+    unfit: &[],
+    node_local: NodeLocal::Bypasses,
+    print: |order| print(order, KUBEADM_COREFILE),
+};
+
+/// sealos: it runs kubeadm.
+pub(super) const SEALOS: Distribution = Distribution { word: "sealos", title: "sealos", ..KUBEADM };
+
+/// Tencent Kubernetes Engine.
+pub(super) const TKE: Distribution = Distribution {
+    word: "tke",
+    title: "TKE",
+    best: Strategy::Hosts,
+    unfit: &[],
+    node_local: NodeLocal::AsksCoreDns(Said(
+        "TKE documents it as a cache before CoreDNS, which is the place to configure",
+        "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
+    )),
+    print: |order| print(order, TKE_COREFILE),
+};
+
+/// Amazon EKS: the add-on `coredns` has a configuration, in which the Corefile is one text.
+pub(super) const EKS: Distribution = Distribution {
+    word: "eks",
+    title: "EKS",
+    best: Strategy::Hosts,
+    unfit: &[],
+    node_local: NodeLocal::Bypasses,
+    print: print_add_on,
+};
+
+/// What kubeadm 1.33 installs.
+const KUBEADM_COREFILE: &str = "\
+.:53 {
+    errors
+    health {
+       lameduck 5s
+    }
+    ready
+    kubernetes CLUSTER_DOMAIN in-addr.arpa ip6.arpa {
+       pods insecure
+       fallthrough in-addr.arpa ip6.arpa
+       ttl 30
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf {
+       max_concurrent 1000
+    }
+    cache 30 {
+       disable success CLUSTER_DOMAIN
+       disable denial CLUSTER_DOMAIN
+    }
+    loop
+    reload
+    loadbalance
+}
+";
+
+/// What TKE documents as its default.
+const TKE_COREFILE: &str = "\
+.:53 {
+    template ANY HINFO . {
+        rcode NXDOMAIN
+    }
+    errors
+    health {
+        lameduck 30s
+    }
+    ready
+    kubernetes CLUSTER_DOMAIN. in-addr.arpa ip6.arpa {
+        pods insecure
+        fallthrough in-addr.arpa ip6.arpa
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf {
+        prefer_udp
+    }
+    cache 30
+    reload
+    loadbalance
+}
+";
+
+/// What the add-on of EKS installs.
+const EKS_COREFILE: &str = "\
+.:53 {
+    errors
+    health {
+        lameduck 5s
+    }
+    ready
+    kubernetes CLUSTER_DOMAIN in-addr.arpa ip6.arpa {
+        pods insecure
+        fallthrough in-addr.arpa ip6.arpa
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf
+    cache 30
+    loop
+    reload
+    loadbalance
+}
+";
+
+/// The place of the cluster domain in a Corefile above.
+const DOMAIN: &str = "CLUSTER_DOMAIN";
+
+/// Returns a Corefile with the names in it, as `rmq coredns merge` would leave it.
+fn corefile(order: &Order<'_>, stock: &str) -> Result<String, Diagnostics> {
+    let stock = stock.replace(DOMAIN, &order.cluster.cluster_domain);
+    let places = Places::whole(Sources::new().add(order.name, stock.as_str()));
+    let merged = merge(order.cluster, &stock, &places, Job::Put(order.strategy), None);
+    merged.value.ok_or(merged.diagnostics)
+}
+
+const EDIT: Said = Said(
+    "Its Corefile is one key of ConfigMap kube-system/coredns, so what is there is edited:",
+    "它的 Corefile 是 ConfigMap kube-system/coredns 的一个键，因此要修改现有的内容：",
+);
+const REPLACE: Said = Said(
+    "Below stands the Corefile that {} installs, with the names in it. It takes the place of the one that is\n\
+     there, and of all that others have written into it:\n  \
+     kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
+    "下面是 {} 安装的 Corefile，其中已加入这些名称。部署它会替换现有的 Corefile，包括其他人写入的内容：\n  \
+     kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
+);
+
+/// Prints how the live Corefile is edited, and the one that is installed as it is with the names in it.
+fn print(order: &Order<'_>, stock: &str) -> Result<Printed, Diagnostics> {
+    let mut comments = vec![order.heading(CORE_DNS), order.say(EDIT, &[])];
+    comments.extend(edit(order, "coredns", ""));
+    comments.push(order.say(REPLACE, &[order.name]));
+    comments.extend(order.node_local()?);
+    let object = config_map("coredns", "Corefile", corefile(order, stock)?.into());
+    Ok(Printed::under(&comments, &document(object)))
+}
+
+/// Returns the commands that edit the Corefile in a `ConfigMap`.
+pub(super) fn edit(order: &Order<'_>, config_map: &str, option: &str) -> [String; 2] {
+    let strategy = match (option, order.strategy) {
+        ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", order.strategy.word()),
+        _ => option.to_owned(),
+    };
+    [
+        format!("  kubectl -n kube-system get configmap {config_map} -o yaml |"),
+        format!("    rmq coredns merge {}{strategy} - | kubectl replace -f -", order.arguments()),
+    ]
+}
+
+const ADD_ON: Said = Said(
+    "Apply, where CLUSTER is the EKS cluster:\n  \
+     aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
+     The configuration replaces the one that is there: aws eks describe-addon shows it as configurationValues.\n\
+     Without the add-on, or to keep edits of the ConfigMap (--resolve-conflicts PRESERVE):",
+    "部署（CLUSTER 是 EKS 集群的名称）：\n  \
+     aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
+     它会替换现有的配置；aws eks describe-addon 在 configurationValues 中显示现有的配置。\n\
+     没有使用该插件，或要保留对 ConfigMap 的修改（--resolve-conflicts PRESERVE）时：",
+);
+
+/// JSON has no comments, so they go beside it.
+fn print_add_on(order: &Order<'_>) -> Result<Printed, Diagnostics> {
+    let corefile = corefile(order, EKS_COREFILE)?;
+    let place = Said("the {} add-on coredns", "{} 插件（add-on）coredns");
+    let mut comments = vec![order.heading(place), order.say(ADD_ON, &[])];
+    comments.extend(edit(order, "coredns", ""));
+    comments.extend(order.node_local()?);
+    let configuration = Node::generated(mapping([("corefile", Value::from(corefile))]));
+    Ok(Printed { text: write::flow(&configuration) + "\n", beside: commented(&comments) })
+}

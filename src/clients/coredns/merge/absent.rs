@@ -1,0 +1,86 @@
+//! What is said of a text that holds no Corefile, by what it holds instead.
+
+use super::places::Places;
+use crate::clients::coredns::plugins;
+use crate::diagnostic::source::{Location, SourceId, Span};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::k8s::documents::{self, Identity};
+use crate::yaml::Node;
+
+const WANTED: &str = "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
+
+/// So many characters of a line are named.
+const MOST_SHOWN: usize = 40;
+
+/// Objects of the cluster DNS that hold no Corefile, and what to do instead.
+const OTHERS: [(&str, &str); 2] = [
+    (
+        "coredns-custom",
+        "print a key for it with `rmq coredns custom --distribution aks`; on k3s and RKE2, name `k3s` or `rke2`",
+    ),
+    ("kube-dns", "it takes no names; `external.advertise: address` needs none"),
+];
+
+/// Returns the error for a stream of manifests without a Corefile.
+///
+/// # Errors
+///
+/// RMQ001 for a stream that cannot be read.
+pub(super) fn in_stream(source: SourceId, given: &str) -> Result<Diagnostic, Diagnostics> {
+    let start = Location { source, span: Span::new(0, 0) };
+    let (mut seen, mut place, mut help) = (Vec::new(), Some(start), WANTED);
+    for document in documents::split(source, given)? {
+        let tree = document.read()?;
+        for object in documents::objects(&tree) {
+            let other = OTHERS.iter().find(|(name, _)| *name == object.identity.name);
+            let name = object.node.get("metadata").and_then(|metadata| metadata.get("name"));
+            if seen.is_empty() || other.is_some() {
+                place = name.unwrap_or(object.node).location;
+            }
+            help = other.map_or(help, |(_, help)| help);
+            seen.push(described(&object.identity, object.node));
+        }
+    }
+    let message = say!("there is no ConfigMap with the key `Corefile`; found: {}", list(&seen));
+    Ok(Diagnostic::error(code::NO_COREFILE, message).at(place).help(help))
+}
+
+/// Returns the error for a text that was no Corefile in the first place: no server block begins it, and no line or block
+/// begins with a plugin.
+pub(super) fn in_text(text: &str, places: &Places) -> Option<Diagnostic> {
+    let is_passed = |line: &&str| line.trim().is_empty() || line.starts_with('#');
+    let start = text.split_inclusive('\n').take_while(is_passed).map(str::len).sum();
+    let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
+    let is_block = line.trim_end().ends_with('{') && !line.starts_with(['{', '<', '"']);
+    let mut starts = text.split(['\n', '{']).filter_map(|part| part.split_whitespace().next());
+    if is_block || starts.any(plugins::is_plugin) {
+        return None;
+    }
+    let found = match line.char_indices().nth(MOST_SHOWN) {
+        _ if line.is_empty() => "nothing".to_owned(),
+        Some((end, _)) => format!("`{}…`", line.get(..end).unwrap_or_default()),
+        None => format!("`{line}`"),
+    };
+    let message = say!("expected a Corefile or the ConfigMap that holds it, found {}", found);
+    let error = Diagnostic::error(code::NO_COREFILE, message).help(WANTED);
+    Some(places.at(Span::new(start, start + line.len()), error))
+}
+
+/// Returns what an object is; of a `ConfigMap` also its keys.
+fn described(identity: &Identity, node: &Node) -> String {
+    let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
+    let keys: Vec<&str> =
+        data.into_iter().flat_map(|data| data.iter()).map(|entry| entry.key.as_str()).take(5).collect();
+    if keys.is_empty() { identity.to_string() } else { format!("{identity} with {}", keys.join(", ")) }
+}
+
+/// Returns the first few of several, and how many more there are.
+pub(super) fn list(all: &[String]) -> String {
+    const MOST: usize = 5;
+    let shown = all.get(..MOST.min(all.len())).unwrap_or_default().join("; ");
+    match all.len() {
+        0 => "nothing".to_owned(),
+        count if count > MOST => format!("{shown}; and {} more", count - MOST),
+        _ => shown,
+    }
+}

@@ -1,0 +1,137 @@
+//! The Corefile in a stream of manifests.
+
+use std::fmt;
+
+use super::places::Places;
+use super::{absent, owner};
+use crate::diagnostic::source::{SourceId, Span};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::k8s::documents::{self, Document, Identity};
+use crate::yaml::edit::{self, Change};
+use crate::yaml::{FieldPath, Node, Value};
+
+/// The key of a `ConfigMap` under which CoreDNS finds its Corefile.
+const KEY: &str = "Corefile";
+const NAMESPACE: &str = "kube-system";
+const NAME: &str = "coredns";
+
+/// Fields that the API server writes. In a file they stop a later `kubectl apply`; annotations stay, for
+/// `kubectl replace` would take them from the object.
+const OF_SERVER: [&str; 6] = ["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"];
+
+/// A Corefile as it was given: alone, or in a `ConfigMap` of a stream.
+#[derive(Clone, Debug)]
+pub struct Live<'a> {
+    /// The Corefile.
+    pub corefile: String,
+    /// Where its bytes stand in the text that was given.
+    pub places: Places,
+    given: &'a str,
+    holder: Option<Holder<'a>>,
+}
+
+#[derive(Clone, Debug)]
+struct Holder<'a> {
+    document: Document<'a>,
+    tree: Node,
+    /// Where the `ConfigMap` stands in the document.
+    path: FieldPath,
+}
+
+/// Finds the Corefile in a text.
+///
+/// # Diagnostics
+///
+/// RMQ032 for a stream with none or with several, RMQ001 for one that cannot be read.
+pub fn live(source: SourceId, given: &str) -> Result<Live<'_>, Diagnostics> {
+    if !is_manifest(source, given) {
+        return Ok(Live { corefile: given.to_owned(), places: Places::whole(source), given, holder: None });
+    }
+    let mut holders = Vec::new();
+    for document in documents::split(source, given)? {
+        let tree = document.read()?;
+        for object in documents::objects(&tree) {
+            if !object.identity.is_kind("", "ConfigMap") {
+                continue;
+            }
+            let Some(text) = object.node.get("data").and_then(|data| data.get(KEY)) else { continue };
+            let Some(corefile) = text.as_str() else { continue };
+            let span = text.location.map_or(Span::new(0, 0), |location| location.span);
+            let places = Places::string(source, given, span, corefile);
+            let holder = Some(Holder { document, tree: tree.clone(), path: object.path });
+            holders.push((object.identity, Live { corefile: corefile.to_owned(), places, given, holder }));
+        }
+    }
+    if holders.is_empty() { Err(absent::in_stream(source, given)?.into()) } else { chosen(holders) }
+}
+
+/// A text is a manifest when its first document reads as an object, or has the keys of one at the start of lines.
+fn is_manifest(source: SourceId, given: &str) -> bool {
+    let keys = ["apiVersion:", "kind:", "\"apiVersion\"", "\"kind\"", "items:"];
+    if !given.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{')) {
+        return false;
+    }
+    let documents = documents::split(source, given).unwrap_or_default();
+    let is_object =
+        |node: &Node| node.get("kind").is_some() || node.get("apiVersion").is_some() || node.get("items").is_some();
+    // A manifest that cannot be read must not be taken for a Corefile.
+    let starts_so = || given.lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
+    documents.iter().any(|document| document.read().is_ok_and(|node| is_object(&node))) || starts_so()
+}
+
+fn chosen(mut holders: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostics> {
+    let is_usual = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
+    if holders.iter().filter(|(identity, _)| is_usual(identity)).count() == 1 {
+        holders.retain(|(identity, _)| is_usual(identity));
+    }
+    let names: Vec<String> = holders.iter().map(|(identity, _)| identity.to_string()).collect();
+    let message = say!("there are {} Corefiles: {}", names.len(), absent::list(&names));
+    let several = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
+    match (holders.pop(), names.as_slice()) {
+        (Some((_, live)), [_]) => Ok(live),
+        (Some((_, last)), _) => Err(last.places.at(Span::new(0, 0), several).into()),
+        (None, _) => Err(several.into()),
+    }
+}
+
+impl Live<'_> {
+    /// Returns true when the Corefile stands in quotes, its lines on one.
+    pub fn is_quoted(&self) -> bool {
+        self.places.is_quoted()
+    }
+
+    /// Returns the given text with another Corefile in it, and without what only the API server writes.
+    ///
+    /// # Diagnostics
+    ///
+    /// RMQ032 when it cannot be changed where it stands.
+    pub fn with(&self, corefile: &str) -> Result<String, Diagnostics> {
+        let Some(Holder { document, tree, path }) = &self.holder else { return Ok(corefile.to_owned()) };
+        let metadata = path.clone().key("metadata");
+        let of_server = OF_SERVER.iter().map(|field| metadata.clone().key(*field));
+        let is_there = |field: &FieldPath| tree.at(field).is_some_and(|field| field.value != Value::Null);
+        let mut changes: Vec<Change> = of_server.filter(is_there).map(Change::Remove).collect();
+        if corefile != self.corefile {
+            let value = Node::generated(Value::from(corefile));
+            changes.push(Change::Set(path.clone().key("data").key(KEY), value));
+        }
+        let written = documents::rewrite(document, tree, &changes).map_err(|why| unwritten(document, &why))?;
+        if let Some(why) = written.anew {
+            return Err(unwritten(document, &why));
+        }
+        Ok(edit::apply(self.given, &written.into_edits()))
+    }
+
+    /// Returns a warning where somebody else restores the `ConfigMap`.
+    pub fn managed(&self) -> Option<Diagnostic> {
+        let Holder { tree, path, .. } = self.holder.as_ref()?;
+        owner::look(tree.at(path)?)
+    }
+}
+
+/// Nothing but the Corefile may change, so a document is not written anew for it.
+fn unwritten(document: &Document<'_>, why: &dyn fmt::Display) -> Diagnostics {
+    let message = say!("the Corefile cannot be changed where it stands: {}", why);
+    let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";
+    Diagnostic::error(code::NO_COREFILE, message).at(document.location()).help(help).into()
+}

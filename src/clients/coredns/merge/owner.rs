@@ -1,0 +1,50 @@
+//! Who else writes the `ConfigMap` of a Corefile, by the labels and annotations that they leave on it.
+//!
+//! Sources of the facts stand in tests/data/coredns/README.md.
+
+use crate::diagnostic::{Diagnostic, code, say};
+use crate::yaml::Node;
+
+const GIT: &str = "commit the printed ConfigMap to the repository from which it comes";
+
+/// A label or annotation, what its value begins with, who restores the object, and the way that lasts.
+const OWNERS: [(&str, &str, &str, &str); 7] = [
+    (
+        "eks.amazonaws.com/component",
+        "coredns",
+        "the EKS add-on coredns",
+        "if you use the add-on, give it the names: `rmq coredns custom --distribution eks`",
+    ),
+    (
+        "addonmanager.kubernetes.io/mode",
+        "Reconcile",
+        "the addon manager",
+        "on AKS, put the names into coredns-custom: `rmq coredns custom --distribution aks`",
+    ),
+    (
+        "meta.helm.sh/release-name",
+        "rke2-coredns",
+        "RKE2",
+        "put the names into its HelmChartConfig: `rmq coredns custom --distribution rke2`",
+    ),
+    ("meta.helm.sh/release-name", "", "the next upgrade of its Helm release", "put the names into its values too"),
+    (
+        "dns.operator.openshift.io/owning-dns",
+        "",
+        "the DNS operator of OpenShift",
+        "use `external.advertise: address`, which needs no names",
+    ),
+    ("argocd.argoproj.io/tracking-id", "", "Argo CD", GIT),
+    ("kustomize.toolkit.fluxcd.io/name", "", "Flux", GIT),
+];
+
+/// Warns of an object that somebody else restores.
+pub(super) fn look(object: &Node) -> Option<Diagnostic> {
+    let metadata = object.get("metadata")?;
+    let value = |key: &str| ["labels", "annotations"].iter().find_map(|part| metadata.get(part)?.get(key));
+    OWNERS.iter().find_map(|(key, start, owner, help)| {
+        let value = value(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(start)))?;
+        let message = say!("{} restores this ConfigMap, and the names are lost then", owner);
+        Some(Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).at(value.location).help(*help))
+    })
+}

@@ -1,0 +1,105 @@
+//! The lines that each strategy puts into a Corefile.
+
+use super::{Record, Strategy, addressed, commented, records, title};
+use crate::cluster::reach::Access;
+use crate::diagnostic::Diagnostics;
+use crate::i18n::{Language, Said};
+
+// Where the lines of each strategy go.
+const HOSTS: Said = Said(
+    "This goes into the server block that answers all other names, `.:53 {`. A server block takes one hosts\n\
+     block: if there is one already, its lines go in there (`rmq coredns merge` does that).",
+    "放入应答其余所有域名的 server block，即 `.:53 {`。每个 server block 只能有一个 hosts 块；\n\
+     已有时请把这些行加进去（`rmq coredns merge` 会自动处理）。",
+);
+const ZONE: Said = Said(
+    "This goes beside the other server blocks, at the end of the Corefile; it is asked for these names alone.",
+    "放在 Corefile 末尾，与其他 server block 并列；只用于解析下列名称。",
+);
+const REWRITE: Said = Said(
+    "This goes into the server block that has the plugin `kubernetes`, `.:53 {`. Names lead to Services, so no\n\
+     address is to be maintained; name servers then have port {}, not their node ports.",
+    "放入带有 `kubernetes` 插件的 server block，即 `.:53 {`。名称指向 Service，无需维护地址；\n\
+     此时 NameServer 的端口是 {}，不是节点端口。",
+);
+
+/// How long an answer may be kept, in seconds: a hosts line that was changed is seen after a minute.
+const TTL: u32 = 60;
+
+/// Lines of a Corefile, without indentation of the first level.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Snippet {
+    /// The lines: for `hosts` a whole block of the plugin, for `zone` a server block, for `rewrite` one for each name.
+    pub lines: Vec<String>,
+    /// For `hosts`, the lines with addresses alone, which can also go into a block that is there.
+    pub entries: Vec<String>,
+}
+
+/// Returns the lines for a Corefile; `port` is that of a server block of its own.
+///
+/// # Errors
+///
+/// RMQ029 when there is no name to resolve; RMQ030 when a line needs an address that the values do not give.
+pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippet, Diagnostics> {
+    if strategy == Strategy::Rewrite {
+        let rule = |Record { name, service, .. }| format!("rewrite name exact {name} {service} answer auto");
+        return Ok(Snippet { lines: records(cluster)?.into_iter().map(rule).collect(), entries: Vec::new() });
+    }
+    let entries: Vec<String> =
+        addressed(cluster)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
+    let mut lines = hosts(&entries);
+    if strategy == Strategy::Zone {
+        // Other names in the domain go to the resolver of the node, as they do without this block.
+        let inside = ["errors", "cache 30"].map(str::to_owned).into_iter().chain(lines);
+        lines = server_block(cluster, port, inside.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
+    }
+    Ok(Snippet { lines, entries })
+}
+
+/// Returns the same as a text for people, who paste it: comments say what it is and where it goes.
+///
+/// # Errors
+///
+/// Those of [`snippet`].
+pub fn printed(cluster: &Access, strategy: Strategy, port: u16, language: Language) -> Result<String, Diagnostics> {
+    let Snippet { lines, .. } = snippet(cluster, strategy, port)?;
+    let place = match strategy {
+        Strategy::Hosts => HOSTS,
+        Strategy::Zone => ZONE,
+        Strategy::Rewrite => REWRITE,
+    };
+    let name_server = records(cluster)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
+    let comments = commented(&[title(&cluster.release, language), place.with(language, &[&name_server])]);
+    Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
+}
+
+/// Returns a block of the plugin `hosts`. `fallthrough` stands last: behind it, an address would be an unknown property.
+fn hosts(entries: &[String]) -> Vec<String> {
+    block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
+}
+
+/// Returns the server block that makes `NodeLocal` `DNSCache` ask CoreDNS, at one of `servers`, for the names.
+pub(super) fn forwarding(cluster: &Access, port: u16, bind: &str, servers: &str) -> Result<Vec<String>, Diagnostics> {
+    let bind = Some(bind).filter(|bind| !bind.is_empty()).map(|bind| format!("bind {bind}"));
+    let before = ["errors", "cache 30", "reload"].map(str::to_owned);
+    let after = [format!("forward . {servers} {{"), "    force_tcp".to_owned(), "}".to_owned()];
+    server_block(cluster, port, before.into_iter().chain(bind).chain(after).collect())
+}
+
+/// Returns a server block for the domain of the names. Without a domain, each name is a zone, on a line of its own.
+fn server_block(cluster: &Access, port: u16, inside: Vec<String>) -> Result<Vec<String>, Diagnostics> {
+    let keys: Vec<String> = zones(cluster)?.iter().map(|zone| format!("{zone}:{port}")).collect();
+    Ok(block(&keys.join(",\n"), inside))
+}
+
+/// Returns the zones of the names: their domain, or without one each name.
+pub(super) fn zones(cluster: &Access) -> Result<Vec<String>, Diagnostics> {
+    let domain = &cluster.external.domain;
+    let names = records(cluster)?.into_iter().map(|record| record.name);
+    Ok(if domain.is_empty() { names.collect() } else { vec![domain.value.clone()] })
+}
+
+fn block(head: &str, inside: impl IntoIterator<Item = String>) -> Vec<String> {
+    let inside = inside.into_iter().map(|line| format!("    {line}"));
+    format!("{head} {{").split('\n').map(str::to_owned).chain(inside).chain(["}".to_owned()]).collect()
+}

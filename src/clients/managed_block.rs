@@ -1,0 +1,211 @@
+//! The lines that `rmq` has added to a file of others for one cluster, between two markers by which it finds them again.
+//!
+//! **Invariant:** outside of the markers no byte changes; taking away what was put in gives the text as it was.
+
+use std::ops::Range;
+
+use crate::cluster::Release;
+use crate::diagnostic::{Diagnostic, code, say};
+
+/// The two lines around the stretch of one cluster, both comments by `#`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Markers {
+    begin: String,
+    end: String,
+}
+
+/// Where the stretch of a cluster stands.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Stretch {
+    /// Nowhere.
+    Nowhere,
+    /// The bytes from the start of the first marker's line to behind the line end of the last one's.
+    At(Range<usize>),
+    /// The marker at these bytes has no partner, or stands twice: somebody edited it.
+    Broken(Range<usize>),
+}
+
+impl Markers {
+    /// Returns the markers of a cluster.
+    pub fn of(release: &Release) -> Self {
+        let id = format!("rmq {}/{}", release.namespace, release.name);
+        Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
+    }
+
+    /// Returns what is said when a text has no lines of the cluster to take out.
+    pub fn nothing_to_take_out(&self) -> Diagnostic {
+        let message = say!("there are no lines of this cluster to take out: no line `{}`", self.begin);
+        let help = "give the name and the namespace with which they were put in";
+        Diagnostic::info(code::BROKEN_MARKERS, message).help(help)
+    }
+
+    /// Returns the first line.
+    pub fn begin(&self) -> &str {
+        &self.begin
+    }
+
+    /// Returns the last line.
+    pub fn end(&self) -> &str {
+        &self.end
+    }
+
+    /// Returns lines between the markers, each with this indentation and line end.
+    pub fn around(&self, lines: &[String], indent: &str, line_end: &str) -> String {
+        let all = [&self.begin].into_iter().chain(lines).chain([&self.end]);
+        all.flat_map(|line| [if line.is_empty() { "" } else { indent }, line, line_end]).collect()
+    }
+
+    /// Returns the text with these lines between the markers: in place of those that are there, else at the end.
+    ///
+    /// # Errors
+    ///
+    /// The bytes of a marker that somebody has moved, doubled or left alone.
+    pub fn put(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
+        let line_end = line_end(text);
+        let ours = self.around(lines, "", line_end);
+        let old = self.range(text)?.unwrap_or(text.len()..text.len());
+        let (before, after) = (text.get(..old.start).unwrap_or(text), text.get(old.end..).unwrap_or(""));
+        let is_open = !before.is_empty() && !before.ends_with('\n');
+        // A text without a line end at its end stays one, so that the lines can be taken out again.
+        let keeps_open = is_open || (after.is_empty() && !text.is_empty() && !text.ends_with('\n'));
+        let ours = if keeps_open { ours.trim_end_matches(['\r', '\n']) } else { &ours };
+        Ok([before, if is_open { line_end } else { "" }, ours, after].concat())
+    }
+
+    /// Returns the text without the lines between the markers, and without these: what it was before [`Self::put`].
+    ///
+    /// # Errors
+    ///
+    /// The bytes of a marker that somebody has moved, doubled or left alone.
+    pub fn take_out(&self, text: &str) -> Result<String, Range<usize>> {
+        Ok(without(text, self.range(text)?.map(|ours| with_line_end(text, ours))))
+    }
+
+    /// Returns the bytes of the stretch, if there is one; as an error, those of a broken marker.
+    pub(crate) fn range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
+        match self.find(text) {
+            Stretch::Broken(marker) => Err(marker),
+            Stretch::At(ours) => Ok(Some(ours)),
+            Stretch::Nowhere => Ok(None),
+        }
+    }
+
+    /// Finds the stretch of the cluster in a text.
+    pub fn find(&self, text: &str) -> Stretch {
+        let mut open: Option<Range<usize>> = None;
+        let mut whole: Option<Range<usize>> = None;
+        for (line, range) in lines(text) {
+            let line = line.trim_start_matches('\u{feff}').trim();
+            let is_begin = line == self.begin;
+            if !is_begin && line != self.end {
+                continue;
+            }
+            match (is_begin, open.take()) {
+                (true, None) if whole.is_none() => open = Some(range),
+                (false, Some(begin)) => whole = Some(begin.start..range.end),
+                _ => return Stretch::Broken(range),
+            }
+        }
+        match (open, whole) {
+            (Some(begin), _) => Stretch::Broken(begin),
+            (None, Some(whole)) => Stretch::At(whole),
+            (None, None) => Stretch::Nowhere,
+        }
+    }
+}
+
+/// Returns a text without these bytes.
+pub(crate) fn without(text: &str, ours: Option<Range<usize>>) -> String {
+    let mut rest = text.to_owned();
+    rest.replace_range(ours.unwrap_or(0..0), "");
+    rest
+}
+
+/// Adds the line break before our lines to them, if they end a text that has no final line break: `rmq` added that one too.
+pub(crate) fn with_line_end(text: &str, lines: Range<usize>) -> Range<usize> {
+    if lines.end < text.len() || text.ends_with('\n') {
+        return lines;
+    }
+    let before = text.get(..lines.start).unwrap_or_default();
+    let kept = before.strip_suffix('\n').map_or(before, |kept| kept.strip_suffix('\r').unwrap_or(kept));
+    kept.len()..lines.end
+}
+
+/// Returns each line with the bytes that it takes, line end included.
+pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
+    let mut start = 0;
+    text.split_inclusive('\n').map(move |line| {
+        let range = start..start + line.len();
+        start = range.end;
+        (line, range)
+    })
+}
+
+/// Returns the line end of a text: that of its first line.
+pub fn line_end(text: &str) -> &'static str {
+    match text.split_once('\n') {
+        Some((first, _)) if first.ends_with('\r') => "\r\n",
+        _ => "\n",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn markers() -> Markers {
+        Markers::of(&Release { name: "demo".to_owned(), namespace: "mq".to_owned() })
+    }
+
+    #[test]
+    fn what_was_put_in_is_found_again() {
+        for line_end in ["\n", "\r\n"] {
+            let ours = markers().around(&["10.0.0.1 a".to_owned(), String::new()], "    ", line_end);
+            let text = format!("before{line_end}{ours}after{line_end}");
+            let start = "before".len() + line_end.len();
+            assert_eq!(markers().find(&text), Stretch::At(start..start + ours.len()), "{text}");
+        }
+    }
+
+    #[test]
+    fn what_was_put_in_is_taken_out_again() {
+        let first = ["10.0.0.1 a".to_owned()];
+        let second = ["10.0.0.2 a".to_owned(), "10.0.0.3 b".to_owned()];
+        for text in ["", "\n", "x", "x\n", "x\n\n", "x\r\n", "x\r\ny", "\u{feff}x\n", "x\ny"] {
+            let once = markers().put(text, &first).unwrap();
+            assert_ne!(once, text);
+            assert_eq!(markers().put(&once, &first).unwrap(), once, "{text:?}");
+            let updated = markers().put(&once, &second).unwrap();
+            assert!(updated.contains("10.0.0.3 b") && !updated.contains("10.0.0.1"), "{updated:?}");
+            for put in [once, updated] {
+                assert_eq!(markers().take_out(&put).unwrap(), text, "{put:?}");
+            }
+            assert_eq!(markers().take_out(text).unwrap(), text);
+        }
+    }
+
+    #[test]
+    fn a_byte_order_mark_before_the_first_marker_is_no_part_of_it() {
+        let text = format!("\u{feff}{}", markers().around(&[], "", "\n"));
+        assert_eq!(markers().find(&text), Stretch::At(0..text.len()));
+    }
+
+    #[test]
+    fn lines_of_another_cluster_are_not_ours() {
+        let other = Markers::of(&Release { name: "demo".to_owned(), namespace: "mq2".to_owned() });
+        assert_eq!(markers().find(&other.around(&[], "", "\n")), Stretch::Nowhere);
+    }
+
+    #[test]
+    fn markers_without_a_partner_are_broken() {
+        for text in [
+            "# BEGIN rmq mq/demo\n",
+            "# END rmq mq/demo\n",
+            "# BEGIN rmq mq/demo\n# BEGIN rmq mq/demo\n# END rmq mq/demo\n",
+            "# BEGIN rmq mq/demo\n# END rmq mq/demo\n# BEGIN rmq mq/demo\n# END rmq mq/demo\n",
+            "# END rmq mq/demo\n# BEGIN rmq mq/demo\n",
+        ] {
+            assert!(matches!(markers().find(text), Stretch::Broken(_)), "{text}");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Every node port of a cluster, with the Service that has it.
+
+use crate::cluster::{BrokerGroup, Cluster, DEFAULT_NODE_PORT_RANGE, Fact, Listener, naming};
+use crate::diagnostic::{Sentence, say};
+use crate::values::ServiceType;
+
+/// The least distance of two brokers at which no port of one is the VIP port of the other.
+pub(crate) const LEAST_STEP: u16 = 3;
+
+/// A node port. It is a `u32`, so that a check can report a number above 65535.
+pub(crate) struct NodePort {
+    pub(crate) port: Fact<u32>,
+    pub(crate) owner: String,
+    pub(crate) rule: Sentence,
+}
+
+pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
+    let (release, brokers) = (&cluster.release.name, &cluster.brokers);
+    let mut all = Vec::new();
+    if let Some(first) = &cluster.name_servers.first_node_port {
+        all.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
+            port: first.with(u32::from(**first) + ordinal),
+            owner: naming::pod(&naming::name_servers(release), ordinal),
+            rule: say!("name server i has {} + i", **first),
+        }));
+    }
+    let (first, stride, step) = (&brokers.first_port, *brokers.group_port_stride, *brokers.port_step);
+    let rule = say!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
+    for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
+        for member in &group.members {
+            for port in [member.port].into_iter().chain(group.topic_port(member)) {
+                all.push(NodePort { port: first.with(port), owner: member.pod.clone(), rule: rule.clone() });
+            }
+        }
+    }
+    let single =
+        |port: &Fact<u16>, owner, rule: &str| NodePort { port: port.with(port.value.into()), owner, rule: rule.into() };
+    if let Some(proxies) = &cluster.proxies
+        && let Some(grpc) = &proxies.node_port
+    {
+        let rule = "the proxies share two node ports, one for each protocol";
+        all.extend([grpc, &proxies.remoting_port].map(|port| single(port, naming::proxies(release), rule)));
+    }
+    if let Some(console) = cluster.console.as_ref().filter(|console| *console.service == ServiceType::NodePort) {
+        let rule = "the console has a node port of its own";
+        all.extend(console.node_port.as_ref().map(|port| single(port, naming::console(release), rule)));
+    }
+    all
+}
+
+/// Returns the node ports of a sound cluster, each with the field that sets it.
+pub fn taken(cluster: &Cluster) -> Vec<(u16, String)> {
+    let ports = node_ports(cluster).into_iter().map(|one| one.port);
+    ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
+}
+
+/// Returns true when node ports lie in the given range, but not in the one that kube-apiserver has by default.
+pub fn needs_other_range(cluster: &Cluster) -> bool {
+    let range = &cluster.external.node_port_range;
+
+    let is_beyond = |port: u16| range.contains(port) && !DEFAULT_NODE_PORT_RANGE.contains(port);
+    node_ports(cluster).iter().any(|port| u16::try_from(port.port.value).is_ok_and(is_beyond))
+}
+
+/// Returns every port that a process in the Pod of a broker takes beside the broker itself, with what it is.
+pub(crate) fn other_ports_of_pod(cluster: &Cluster, group: &BrokerGroup) -> impl Iterator<Item = (u32, &'static str)> {
+    let metrics = cluster.metrics_port(group).map(|port| (port, "the metrics port"));
+    let copies = group.copy_port().map(|(listener, port)| {
+        (port, if listener == Listener::Raft { "the Raft port" } else { "the replication port" })
+    });
+    copies.into_iter().chain(metrics)
+}

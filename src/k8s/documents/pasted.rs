@@ -1,0 +1,207 @@
+//! Text that was copied from a terminal together with the manifests: prompts, log lines, the sections of Helm's output.
+//!
+//! **Invariant:** cleaning keeps every byte offset and line number, so findings point into the original file.
+
+use std::ops::Range;
+
+use serde::de::IgnoredAny;
+
+use super::concatenated;
+use super::terminal::{self, Line, Unusable};
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, Severity, code, say};
+
+/// Adds a text to the sources without the terminal output around it, and reports what was left out.
+///
+/// # Diagnostics
+/// `PASTED_TEXT`; `DUPLICATE_KEY` for objects without a `---` between them.
+pub fn add_pasted(sources: &mut Sources, name: impl Into<String>, text: String) -> (SourceId, Diagnostics) {
+    Pasted::new(text).add(sources, name)
+}
+
+/// Returns the terminal output in a text as errors, for commands that return their input and so cannot clean it.
+#[cfg(feature = "cli")]
+pub(crate) fn pasted_errors(sources: &Sources, source: SourceId) -> Diagnostics {
+    let Pasted { notices, .. } = Pasted::new(sources.text(source).to_owned());
+    let error = |(range, notice): &(Range<usize>, Notice)| Diagnostic {
+        severity: Severity::Error,
+        ..notice.diagnostic(source, range)
+    };
+    notices.iter().map(error).collect()
+}
+
+/// A cleaned text, with the first line of each kind that was removed from it.
+pub(crate) struct Pasted {
+    pub(crate) text: String,
+    notices: Vec<(Range<usize>, Notice)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Notice {
+    Line(Line),
+    Unusable(Unusable),
+    JsonArray,
+    CarriageReturns,
+    Colours,
+}
+
+impl Pasted {
+    pub(crate) fn new(text: String) -> Self {
+        let mut pasted = Self { text, notices: Vec::new() };
+        pasted.convert_carriage_returns();
+        if let Some(start) = pasted.text.lines().next().and_then(|line| line.find("\u{1b}[")) {
+            pasted.note(start..start + 1, Notice::Colours);
+        }
+        pasted.remove_lines();
+        pasted.unwrap_array();
+        if let Some((range, kind)) = terminal::unusable(&pasted.text) {
+            pasted.note(range, Notice::Unusable(kind));
+        }
+        pasted
+    }
+
+    /// Returns true if the text had an error message of kubectl or Helm.
+    #[cfg(feature = "cli")]
+    pub(crate) fn has_failure(&self) -> bool {
+        self.notices.iter().any(|(_, notice)| *notice == Notice::Line(Line::Failure))
+    }
+
+    pub(crate) fn add(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
+        let source = sources.add(name, self.text);
+        let mut found: Diagnostics = self.notices.iter().map(|(at, notice)| notice.diagnostic(source, at)).collect();
+        found.extend(concatenated::objects(source, sources.text(source)));
+        (source, found)
+    }
+
+    fn note(&mut self, range: Range<usize>, notice: Notice) {
+        if self.notices.iter().all(|(_, known)| *known != notice) {
+            self.notices.push((range, notice));
+        }
+    }
+
+    /// Kubernetes splits a stream at line feeds only, and then reads the first document of each part.
+    fn convert_carriage_returns(&mut self) {
+        if self.text.trim_end().contains('\n') || !self.text.trim_end().contains('\r') {
+            return;
+        }
+        let is_content = |line: &str| !line.trim().is_empty() && !line.starts_with('#') && !line.starts_with("---");
+        let second = self.text.match_indices("\r---").take(2).map(|(at, _)| at + 1).find(|at| {
+            let (before, after) = self.text.split_at(*at);
+            before.split('\r').any(is_content) && after.split('\r').any(is_content)
+        });
+        if let Some(start) = second {
+            self.note(start..start + 3, Notice::CarriageReturns);
+        }
+        self.text = self.text.replace('\r', "\n");
+    }
+
+    fn remove_lines(&mut self) {
+        let removed = terminal::lines(&self.text);
+        if removed.is_empty() {
+            return;
+        }
+        let (mut cleaned, mut is_json) = (String::with_capacity(self.text.len()), None);
+        for (range, line) in removed {
+            let kept = self.text.get(cleaned.len()..range.start).unwrap_or_default();
+            let starts_object =
+                || self.text.get(range.end..).is_some_and(|it| it.trim_start().starts_with("apiVersion:"));
+            is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
+            // JSON has no comments. In YAML, a line of spaces could continue a block scalar.
+            let start = match is_json {
+                Some(false) if line == Line::Prompt && range.len() > 2 && starts_object() => "---",
+                Some(false) => "#",
+                _ => "",
+            };
+            cleaned.extend([kept, start, &" ".repeat(range.len().saturating_sub(start.len()))]);
+            self.note(range, Notice::Line(line));
+        }
+        cleaned.push_str(self.text.get(cleaned.len()..).unwrap_or_default());
+        self.text = cleaned;
+    }
+
+    /// Turns `[{…}, {…}]`, as `jq .items` prints it, into a stream of JSON objects.
+    fn unwrap_array(&mut self) {
+        let Some(marks) = array_punctuation(&self.text) else { return };
+        for at in &marks {
+            self.text.replace_range(*at..=*at, " ");
+        }
+        if let Some(start) = marks.first() {
+            self.note(*start..*start + 1, Notice::JsonArray);
+        }
+    }
+}
+
+/// Returns the offsets of the brackets and commas of a JSON array of Kubernetes objects.
+fn array_punctuation(text: &str) -> Option<Vec<usize>> {
+    let mut rest = text.trim_start().strip_prefix('[').filter(|rest| rest.contains("\"apiVersion\""))?;
+    let mut marks = vec![text.len() - rest.len() - 1];
+    while rest.trim_start().starts_with('{') {
+        let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
+        values.next()?.ok()?;
+        rest = rest.get(values.byte_offset()..)?.trim_start();
+        marks.push(text.len() - rest.len());
+        if rest.trim_end() == "]" {
+            return Some(marks);
+        }
+        rest = rest.strip_prefix(',')?;
+    }
+    None
+}
+
+impl Notice {
+    fn diagnostic(self, source: SourceId, range: &Range<usize>) -> Diagnostic {
+        let severity = match self {
+            Self::Line(Line::Failure) | Self::Unusable(_) => Severity::Error,
+            Self::Line(Line::Prompt | Line::Message) | Self::CarriageReturns | Self::Colours => Severity::Warning,
+            Self::Line(Line::HelmSection) | Self::JsonArray => Severity::Info,
+        };
+        let (at, [message, help]) = (Location { source, span: Span::new(range.start, range.end) }, self.sentences());
+        // A typed command can contain a password.
+        Diagnostic::new(severity, code::PASTED_TEXT, message).at(at).help(help).secret()
+    }
+
+    /// Returns the message and the help.
+    fn sentences(self) -> [Sentence; 2] {
+        match self {
+            Self::Line(Line::Prompt) => [
+                say!("this line is a shell prompt or command, not part of the file"),
+                say!("remove the lines that were copied from the terminal"),
+            ],
+            Self::Line(Line::Message) => [
+                say!("this line is a warning or log message of a tool, not part of the file"),
+                say!("remove the line, or capture the output without `2>&1`"),
+            ],
+            Self::Line(Line::Failure) => [
+                say!("this line is an error message of kubectl or Helm, so the input may be incomplete"),
+                say!("fix the command that wrote the input, and run it again"),
+            ],
+            Self::Line(Line::HelmSection) => [
+                say!("this is Helm's report about a release: its headings, status and notes are not YAML"),
+                say!("`helm template`, `helm get manifest` and `helm get values -o yaml` print plain YAML"),
+            ],
+            Self::Unusable(Unusable::Listing) => [
+                say!("this is a table or description from kubectl, not manifests"),
+                say!("run `kubectl get` with `-o yaml`"),
+            ],
+            Self::Unusable(Unusable::QuotedFile) => {
+                [say!("this is a whole file in one JSON string"), say!("print it without quotes, as `jq -r` does")]
+            }
+            Self::Unusable(Unusable::BareList) => [
+                say!("this is a YAML list of objects, which kubectl does not accept"),
+                say!("put a line with `items:` above it, or pass the whole output of `kubectl get -o yaml`"),
+            ],
+            Self::JsonArray => [
+                say!("this is a JSON array of objects, which kubectl does not accept"),
+                say!("write one object after another, as `jq '.items[]'` does"),
+            ],
+            Self::CarriageReturns => [
+                say!("the lines end in CR only: kubectl ignores this `---` and every document after it"),
+                say!("save the file with LF or CRLF line ends"),
+            ],
+            Self::Colours => [
+                say!("the text contains terminal colour codes"),
+                say!("write it again without colours, for example with `jq -M` or `yq -M`"),
+            ],
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! JSON patches, as RFC 6902 has them.
+
+use super::merge::Refused;
+use crate::diagnostic::source::Location;
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
+use crate::yaml::{Entry, Node, Value};
+
+/// What an operation does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Verb {
+    Add,
+    Remove,
+    Replace,
+    Move,
+    Copy,
+    Test,
+}
+
+/// One operation.
+#[derive(Clone, Debug)]
+pub(super) struct Operation {
+    verb: Verb,
+    path: Vec<String>,
+    from: Vec<String>,
+    value: Node,
+    location: Option<Location>,
+}
+
+/// Reads an operation of the values.
+pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Operation {
+    let text = |name| node.get(name).and_then(Node::as_str).unwrap_or_default();
+    let verb = match text("op") {
+        "remove" => Verb::Remove,
+        "replace" => Verb::Replace,
+        "move" => Verb::Move,
+        "copy" => Verb::Copy,
+        "test" => Verb::Test,
+        _ => Verb::Add,
+    };
+    let uses = |name| match name {
+        "value" => matches!(verb, Verb::Add | Verb::Replace | Verb::Test),
+        _ => matches!(verb, Verb::Move | Verb::Copy),
+    };
+    for name in ["value", "from"] {
+        let entry = node.as_mapping().and_then(|mapping| mapping.get(name));
+        let field = format!("{path}.{name}");
+        match entry {
+            None if uses(name) => {
+                let message = say!("`{}` has no `{}`, which `{}` needs", path, name, text("op"));
+                let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location);
+                diagnostics.push(error.path(field).help(say!("add `{}`", name)));
+            }
+            Some(entry) if !uses(name) => {
+                let message = say!("`{}` is not used: `{}` has no `{}`", field, text("op"), name);
+                let info = Diagnostic::info(code::IGNORED_KEY, message).at(entry.key_location.or(node.location));
+                diagnostics.push(info.path(field).help("leave it out"));
+            }
+            _ => {}
+        }
+    }
+    let value = node.get("value").cloned().unwrap_or_else(|| Node::generated(Value::Null));
+    let location = node.get("path").and_then(|path| path.location).or(node.location);
+    Operation { verb, path: tokens(text("path")), from: tokens(text("from")), value, location }
+}
+
+/// Returns the steps of a JSON pointer.
+fn tokens(pointer: &str) -> Vec<String> {
+    pointer.split('/').skip(1).map(|token| token.replace("~1", "/").replace("~0", "~")).collect()
+}
+
+fn pointer(tokens: &[String]) -> String {
+    tokens.iter().flat_map(|token| ["/".to_owned(), token.replace('~', "~0").replace('/', "~1")]).collect()
+}
+
+impl Operation {
+    /// Makes the change.
+    pub(super) fn apply(&self, object: &mut Node) -> Result<(), Refused> {
+        match self.verb {
+            Verb::Add => self.add(object, self.value.clone()),
+            Verb::Remove => self.take(object, &self.path).map(drop),
+            Verb::Replace => self.find(object, &self.path).map(|old| old.clone_from(&self.value)),
+            Verb::Move if self.path.starts_with(&self.from) && self.path != self.from => {
+                Err(self.refused("a value cannot be moved into itself".to_owned(), "move something else"))
+            }
+            Verb::Move => {
+                let value = self.take(object, &self.from)?;
+                self.add(object, value)
+            }
+            Verb::Copy => {
+                let value = self.find(object, &self.from)?.clone();
+                self.add(object, value)
+            }
+            Verb::Test if self.find(object, &self.path)?.is_same(&self.value) => Ok(()),
+            Verb::Test => Err(self.refused(
+                say!("`{}` holds another value than `test` wants", pointer(&self.path)),
+                "look at what `rmq render` prints without the patch",
+            )),
+        }
+    }
+
+    fn find<'a>(&self, object: &'a mut Node, path: &[String]) -> Result<&'a mut Node, Refused> {
+        let mut node = object;
+        for (depth, token) in path.iter().enumerate() {
+            let found = match &mut node.value {
+                Value::Mapping(mapping) => mapping.get_mut(token).map(|entry| &mut entry.value),
+                Value::Sequence(items) => index(token).and_then(|index| items.get_mut(index)),
+                _ => None,
+            };
+            node = found.ok_or_else(|| self.missing(path.get(..=depth).unwrap_or(path)))?;
+        }
+        Ok(node)
+    }
+
+    fn add(&self, object: &mut Node, value: Node) -> Result<(), Refused> {
+        let Some((last, parent)) = self.path.split_last() else {
+            *object = value;
+            return Ok(());
+        };
+        match &mut self.find(object, parent)?.value {
+            Value::Mapping(mapping) => mapping.insert(Entry { key: last.clone(), key_location: self.location, value }),
+            Value::Sequence(items) => {
+                let place = if last == "-" { Some(items.len()) } else { index(last) };
+                let place = place.filter(|place| *place <= items.len()).ok_or_else(|| self.missing(&self.path))?;
+                items.insert(place, value);
+            }
+            _ => return Err(self.missing(&self.path)),
+        }
+        Ok(())
+    }
+
+    fn take(&self, object: &mut Node, path: &[String]) -> Result<Node, Refused> {
+        let Some((last, parent)) = path.split_last() else {
+            return Err(self.refused("the whole object cannot be taken away".to_owned(), "name a field below it"));
+        };
+        let taken = match &mut self.find(object, parent)?.value {
+            Value::Mapping(mapping) => mapping.remove(last).map(|entry| entry.value),
+            Value::Sequence(items) => index(last).filter(|index| *index < items.len()).map(|index| items.remove(index)),
+            _ => None,
+        };
+        taken.ok_or_else(|| self.missing(path))
+    }
+
+    fn missing(&self, path: &[String]) -> Refused {
+        self.refused(
+            say!("there is no `{}`", pointer(path)),
+            "look at what `rmq render` prints without the patch; `add` makes the last step of a path, not those above it",
+        )
+    }
+
+    fn refused(&self, why: impl Into<Sentence>, help: &'static str) -> Refused {
+        Refused { location: self.location, why: why.into(), help }
+    }
+}
+
+/// Returns the number of an item; RFC 6901 knows no leading zeros.
+fn index(token: &str) -> Option<usize> {
+    let is_number = token == "0" || (!token.starts_with('0') && token.bytes().all(|byte| byte.is_ascii_digit()));
+    if is_number { token.parse().ok() } else { None }
+}

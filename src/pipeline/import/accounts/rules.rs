@@ -1,0 +1,104 @@
+//! Converts old permissions to `rules` of the values, where rules add up and none can deny.
+//!
+//! The rule for `*` therefore gets only the actions that the old cluster allows on every resource. If the default
+//! permission was wider, each imported topic or consumer group gets a rule of its own.
+
+use super::rights::{Access, Actions, BOTH, PUB, Rights, SUB};
+use crate::pipeline::import::reasons::Reason;
+use crate::pipeline::import::remarks::{Remarks, first_word};
+use crate::values::Permission;
+use crate::values::schema::format;
+use crate::yaml::{Value, mapping};
+
+/// How many bytes the added rules may take in the brokers' ConfigMap, which is limited to 1 MiB. This also keeps the
+/// output from growing with accounts times topics.
+const ADDED_BYTES: usize = 128 << 10;
+/// The bytes of a rule in that ConfigMap, without the name.
+const RULE_BYTES: usize = 16;
+
+/// Topics, or consumer groups.
+struct Kind<'a> {
+    field: &'static str,
+    old_field: &'static str,
+    /// The actions that RocketMQ checks for this kind.
+    checked: Actions,
+    imported: Vec<&'a str>,
+    /// The size of one rule for each imported resource.
+    bytes: usize,
+}
+
+pub(super) struct Rules<'a> {
+    kinds: [Kind<'a>; 2],
+    bytes_left: usize,
+}
+
+impl<'a> Rules<'a> {
+    pub(super) fn new([topics, groups]: [Vec<&'a str>; 2]) -> Self {
+        let kind = |field, old_field, checked, imported: Vec<&'a str>| {
+            let bytes = imported.iter().map(|name| name.len() + RULE_BYTES).sum();
+            Kind { field, old_field, checked, imported, bytes }
+        };
+        let kinds = [kind("topic", "topicPerms", BOTH, topics), kind("group", "groupPerms", SUB, groups)];
+        Self { kinds, bytes_left: ADDED_BYTES }
+    }
+
+    /// Returns the rules of an account.
+    pub(super) fn of(&mut self, account: &str, rights: &Rights, remarks: &mut Remarks) -> Vec<Value> {
+        let both = || self.kinds.iter().zip([&rights.topics, &rights.groups]);
+        let mut rules: Vec<Value> = both().filter_map(|(kind, access)| kind.rule("*", access.everywhere())).collect();
+        for (kind, access) in both() {
+            rules.extend(kind.named(account, access, remarks));
+            let is_restriction = |(_, actions): &(&String, &Actions)| kind.exceeds(access.default, **actions);
+            let mut restrictions = access.named.iter().filter(is_restriction).peekable();
+            let mut reason = Reason::DefaultReduced;
+            if restrictions.peek().is_some() && (1..=self.bytes_left).contains(&kind.bytes) {
+                self.bytes_left -= kind.bytes;
+                reason = Reason::DefaultListed;
+                let unnamed = kind.imported.iter().filter(|name| !access.named.contains_key(**name));
+                rules.extend(unnamed.filter_map(|name| kind.rule(name, access.default)));
+            }
+            for (name, actions) in restrictions {
+                remarks.add_with(reason, account, &kind.old_rule(name, *actions));
+            }
+        }
+        rules
+    }
+}
+
+impl Kind<'_> {
+    fn named(&self, account: &str, access: &Access, remarks: &mut Remarks) -> Vec<Value> {
+        let (everywhere, mut rules) = (access.everywhere(), Vec::new());
+        for (name, actions) in &access.named {
+            if !name.is_empty() && format::RESOURCE.accepts(name) {
+                rules.extend(self.rule(name, *actions));
+            } else if self.exceeds(*actions, everywhere) {
+                remarks.add_with(Reason::RuleName, account, &self.old_rule(name, *actions));
+            }
+        }
+        rules
+    }
+
+    fn exceeds(&self, actions: Actions, other: Actions) -> bool {
+        actions & !other & self.checked != 0
+    }
+
+    fn rule(&self, name: &str, actions: Actions) -> Option<Value> {
+        let allow = match actions {
+            BOTH => Permission::Both,
+            PUB => Permission::Publish,
+            SUB => Permission::Subscribe,
+            _ => return None,
+        };
+        Some(mapping([(self.field, name.into()), ("allow", allow.word().into())]))
+    }
+
+    fn old_rule(&self, name: &str, actions: Actions) -> String {
+        let word = match actions {
+            BOTH => "PUB|SUB",
+            PUB => "PUB",
+            SUB => "SUB",
+            _ => "DENY",
+        };
+        format!("{}: {}={word}", self.old_field, first_word(name))
+    }
+}

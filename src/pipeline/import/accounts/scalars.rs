@@ -1,0 +1,51 @@
+//! Scalars of an ACL file that need care: those that RocketMQ may convert, and those that a message shows.
+
+use crate::pipeline::import::item::{Item, Shape};
+use crate::yaml;
+
+/// Returns true if some RocketMQ versions may read a scalar as a different text.
+///
+/// Up to 5.1.0, RocketMQ lets `SnakeYAML` resolve each unquoted scalar by the rules of YAML 1.1, and converts the result
+/// back to a string: `01234567` becomes `342391`. From 5.1.1, it keeps the text. The number patterns differ between
+/// `SnakeYAML` versions, so this accepts all of them.
+pub(super) fn is_retyped(item: &Item) -> bool {
+    let Shape::Plain(text) = &item.shape else { return false };
+    let digits = text.strip_prefix('-').unwrap_or(text);
+    let is_decimal = text == "0" || !digits.starts_with('0') && consists_of(digits, "0123456789");
+    let is_flag = text.len() > 1 && yaml::flag(text).is_some() && !matches!(text.as_str(), "true" | "false");
+    !is_decimal && (is_flag || is_number(text) || is_date(text))
+}
+
+fn consists_of(text: &str, letters: &str) -> bool {
+    !text.is_empty() && text.chars().all(|letter| letters.contains(letter))
+}
+
+fn is_number(text: &str) -> bool {
+    let text = text.strip_prefix(['-', '+']).unwrap_or(text);
+    if let Some(digits) = text.strip_prefix("0x") {
+        return consists_of(digits, "0123456789abcdefABCDEF_");
+    }
+    if let Some(digits) = text.strip_prefix("0b") {
+        return consists_of(digits, "01_");
+    }
+    let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    consists_of(mantissa, "0123456789_:.")
+        && mantissa.matches('.').count() <= 1
+        && consists_of(exponent.strip_prefix(['-', '+']).unwrap_or(exponent), "0123456789")
+}
+
+fn is_date(text: &str) -> bool {
+    let date = text.split(['T', 't', ' ']).next().unwrap_or_default();
+    let lengths: Vec<usize> = date.split('-').map(str::len).collect();
+    consists_of(date, "0123456789-") && matches!(lengths[..], [4, 1 | 2, 1 | 2])
+}
+
+/// Returns an address pattern for a message. Anything else may be a misplaced password, so only its line is returned.
+pub(super) fn address(item: &Item) -> String {
+    let is_pattern = |text: &&str| {
+        let is_ipv4 = consists_of(text, "0123456789.*,-{}/ ") && text.matches('.').count() >= 3;
+        let is_ipv6 = consists_of(text, "0123456789abcdefABCDEF:*,-{}/ ") && text.matches(':').count() >= 2;
+        *text == "*" || is_ipv4 || is_ipv6
+    };
+    item.text().filter(is_pattern).map_or_else(|| item.place.to_string(), str::to_owned)
+}

@@ -1,0 +1,83 @@
+//! The Secrets that hold the imported passwords.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::values::schema::format;
+use crate::yaml::{Node, mapping, write};
+
+const LONGEST_PASSWORD: usize = 64;
+/// Leaves room for `-account-`, an account name and a number in the 253 characters of a Secret name.
+const LONGEST_RELEASE: usize = 170;
+
+pub(super) struct Secrets<'a> {
+    release: &'a str,
+    manifests: Vec<String>,
+    taken: BTreeSet<String>,
+    /// The last number that was appended to each name.
+    numbers: BTreeMap<String, usize>,
+}
+
+impl<'a> Secrets<'a> {
+    pub(super) fn new(release: &'a str) -> Self {
+        Self { release, manifests: Vec::new(), taken: BTreeSet::new(), numbers: BTreeMap::new() }
+    }
+
+    pub(super) fn admin_name(&self) -> String {
+        format!("{}-admin", self.release)
+    }
+
+    pub(super) fn add_admin(&mut self, account: &str, password: &str) {
+        self.add(&self.admin_name(), &[("username", account), ("password", password)]);
+    }
+
+    /// Adds the Secret of an account and returns its name. `a_b` and `A.b` both give `a-b`, so the second gets a number.
+    pub(super) fn add_user(&mut self, account: &str, password: &str) -> String {
+        let plain = account.to_ascii_lowercase().replace(['_', '.'], "-");
+        let wanted = format!("{}-account-{}", self.release, plain.trim_matches('-'));
+        let wanted = wanted.trim_end_matches('-');
+        let mut name = wanted.to_owned();
+        while !self.taken.insert(name.clone()) {
+            let number = self.numbers.entry(wanted.to_owned()).or_insert(1);
+            *number += 1;
+            name = format!("{wanted}-{number}");
+        }
+        self.add(&name, &[("password", password)]);
+        name
+    }
+
+    fn add(&mut self, name: &str, data: &[(&str, &str)]) {
+        let manifest = [
+            ("apiVersion", "v1".into()),
+            ("kind", "Secret".into()),
+            ("metadata", mapping([("name", name.into())])),
+            ("stringData", mapping(data.iter().map(|(key, value)| (*key, (*value).into())))),
+        ];
+        self.manifests.push(write::document(&Node::generated(mapping(manifest))));
+    }
+
+    pub(super) fn text(&self) -> String {
+        self.manifests.join("---\n")
+    }
+}
+
+/// Returns true for a password that brokers can read both in a config file and in JSON.
+pub(super) fn is_password(text: &str) -> bool {
+    let is_plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+    (1..=LONGEST_PASSWORD).contains(&text.len()) && text.bytes().all(is_plain)
+}
+
+/// Returns true if a broker Pod cannot mount the Secret of a user. It is mounted at `NAME/password`, next to the
+/// administrator's `admin/password`, and Kubernetes rejects paths that start with `..`.
+pub(super) fn is_unmountable(account: &str) -> bool {
+    matches!(account, "admin" | ".") || account.starts_with("..")
+}
+
+/// Checks that a release name can start the name of a Secret.
+pub(in crate::pipeline::import) fn check_release(release: &str) -> Result<(), Diagnostics> {
+    if release.len() <= LONGEST_RELEASE && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
+        return Ok(());
+    }
+    let error = Diagnostic::error(code::INVALID_NAME, say!("`{}` cannot start the name of a Secret", release));
+    Err(error.help(say!("set `--name` to the name of the new cluster: lower-case letters, digits and `-`")).into())
+}

@@ -1,0 +1,112 @@
+//! YAML as RocketMQ reads it with `SnakeYAML`.
+//!
+//! The tree of `crate::yaml` follows Kubernetes, which is wrong for `plain_acl.yml` in three ways. It converts
+//! `01234567` to a number, it drops duplicated keys, and it lets `<<` override the keys before it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use granit_parser::{Event, Parser, ScalarStyle, Tag};
+
+use crate::pipeline::import::item::{Item, Place, Shape};
+
+/// Reads a document that `crate::yaml` has accepted, so its nesting and aliases are bounded.
+///
+/// That check ends at a `...` line. Any content after it is returned as an opaque item.
+pub(super) fn documents(text: &str, start: &Place) -> Vec<Item> {
+    let options = granit_parser::options! { emit_comments: false, flow_nesting_limit: 1000, block_nesting_limit: 1000 };
+    let mut builder = Builder::default();
+    let mut place = start.clone();
+    for event in Parser::new_from_str_with_options(text, options) {
+        let is_read = event.is_ok_and(|(event, span)| {
+            place.line = start.line + span.start.line().saturating_sub(1);
+            builder.take(event, place.clone())
+        });
+        if !is_read {
+            return builder.root.into_iter().chain([Item { place, shape: Shape::Opaque }]).collect();
+        }
+    }
+    builder.root.into_iter().collect()
+}
+
+#[derive(Default)]
+struct Builder {
+    /// The unfinished collections: anchor, place and children. The children of a mapping are keys and values in turn.
+    open: Vec<(usize, Place, Vec<Item>)>,
+    anchors: BTreeMap<usize, Item>,
+    root: Option<Item>,
+}
+
+impl Builder {
+    /// Returns false if the event starts content that is not read.
+    fn take(&mut self, event: Event<'_>, place: Place) -> bool {
+        match event {
+            Event::Scalar(..) | Event::SequenceStart(..) | Event::MappingStart(..) if self.root.is_some() => {
+                return false;
+            }
+            Event::Scalar(text, style, anchor, tag) => self.add(anchor, place, scalar(&text, style, tag.as_deref())),
+            Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
+                self.open.push((anchor, place, Vec::new()));
+            }
+            Event::SequenceEnd => self.close(Shape::List),
+            Event::MappingEnd => self.close(mapping),
+            Event::Alias(anchor) => {
+                let shape = self.anchors.get(&anchor).map_or(Shape::Opaque, |item| item.shape.clone());
+                self.add(0, place, shape);
+            }
+            _ => {}
+        }
+        true
+    }
+
+    fn close(&mut self, shape: fn(Vec<Item>) -> Shape) {
+        if let Some((anchor, place, children)) = self.open.pop() {
+            self.add(anchor, place, shape(children));
+        }
+    }
+
+    fn add(&mut self, anchor: usize, place: Place, shape: Shape) {
+        let item = Item { place, shape };
+        if anchor != 0 {
+            self.anchors.insert(anchor, item.clone());
+        }
+        match self.open.last_mut() {
+            Some((_, _, children)) => children.push(item),
+            None => self.root = Some(item),
+        }
+    }
+}
+
+fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Shape {
+    let Some((handle, suffix)) = tag.map(Tag::parts) else {
+        return if style == ScalarStyle::Plain { Shape::unquoted(text) } else { Shape::Quoted(text.to_owned()) };
+    };
+    match format!("{handle}{suffix}").strip_prefix("tag:yaml.org,2002:") {
+        Some("str") => Shape::Quoted(text.to_owned()),
+        Some("int" | "float" | "bool" | "null") => Shape::unquoted(text),
+        _ => Shape::Opaque,
+    }
+}
+
+/// Pairs keys with values. A key of the mapping itself wins over a merged one, and an earlier merge over a later one.
+fn mapping(children: Vec<Item>) -> Shape {
+    let (mut entries, mut merged) = (Vec::new(), Vec::new());
+    let mut children = children.into_iter();
+    while let (Some(key), Some(value)) = (children.next(), children.next()) {
+        match (&key.shape, value.shape) {
+            (Shape::Plain(text), Shape::List(items)) if text == "<<" => {
+                merged.extend(items.into_iter().map(|item| item.shape));
+            }
+            (Shape::Plain(text), shape) if text == "<<" => merged.push(shape),
+            (_, shape) => entries.push((key.text().unwrap_or_default().to_owned(), Item { place: key.place, shape })),
+        }
+    }
+    let mut taken = BTreeSet::new();
+    let mut recorded = 0;
+    for shape in merged {
+        let Shape::Map(inherited) = shape else { return Shape::Opaque };
+        taken.extend(entries.iter().skip(recorded).map(|(key, _)| key.clone()));
+        recorded = entries.len();
+        entries.extend(inherited.into_iter().filter(|(key, _)| !taken.contains(key)));
+    }
+    Shape::Map(entries)
+}

@@ -1,0 +1,177 @@
+//! Topics.
+//!
+//! Sources: `TopicConfig`, `PermName` and `TopicAttributes` of RocketMQ 5.3.3.
+
+use std::collections::BTreeMap;
+
+use super::fields::Fields;
+use super::item::Item;
+use super::reasons::Reason;
+use super::remarks::Remarks;
+use super::system::{self, DEFAULT_CLUSTER, REPLY_SUFFIX, RETRY_PREFIX};
+use crate::cluster::naming;
+use crate::values::schema::format;
+use crate::values::{MessageType, TopicAccess};
+use crate::yaml::{Value, mapping};
+
+const MOST_QUEUES: i64 = 1024;
+const READ: i64 = 4;
+const WRITE: i64 = 2;
+const BOTH: i64 = READ | WRITE;
+
+const DEFAULT_ATTRIBUTES: [(&str, &str); 3] =
+    [("cleanup.policy", "DELETE"), ("queue.type", "SimpleCQ"), ("reserve.time", "-1")];
+
+/// Each topic, with its configuration on every broker that has it.
+#[derive(Default)]
+pub(super) struct Topics(BTreeMap<String, Vec<Topic>>);
+
+/// A topic on one broker.
+struct Topic {
+    read_queues: Option<i64>,
+    write_queues: Option<i64>,
+    /// The bits `READ` and `WRITE` of `perm`.
+    permission: i64,
+    kind: MessageType,
+}
+
+impl Topics {
+    /// Takes the topics from the top level of a document.
+    pub(super) fn read(&mut self, document: &mut Fields<'_>) {
+        let table = document.take_table("topicConfigTable");
+        let system = system::topics(&table);
+        for (name, item) in table.into_iter().filter(|(name, _)| !system.contains(name)) {
+            if let Some(group) = name.strip_prefix("%DLQ%") {
+                document.remarks.add(Reason::DeadLetters, group);
+            } else if name == "RMQ_SYS_TRACE_TOPIC" {
+                document.remarks.add(Reason::Tracing, &name);
+            } else if let Some(topic) = Topic::read(&name, item, document.remarks) {
+                self.0.entry(name).or_default().push(topic);
+            }
+        }
+        for key in ["topicQueueMappingDetailMap", "topicQueueMappingInfoMap"] {
+            for name in document.take_table(key).keys() {
+                document.remarks.add(Reason::StaticTopic, name);
+            }
+        }
+    }
+
+    pub(super) fn values(self, release: &str, remarks: &mut Remarks) -> Vec<Value> {
+        let reply = format!("{DEFAULT_CLUSTER}{REPLY_SUFFIX}");
+        let reserved = [DEFAULT_CLUSTER, &reply, &naming::broker_group(release, 0)];
+        let mut rows = Vec::new();
+        for (name, brokers) in &self.0 {
+            if name.starts_with(RETRY_PREFIX) {
+                // The broker creates a retry topic, with both permissions, when the consumer group connects.
+                if let Some(topic) = brokers.iter().find(|topic| topic.permission != BOTH) {
+                    remarks.add_with(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
+                }
+            } else if !format::TOPIC.accepts(name) || reserved.contains(&name.as_str()) {
+                remarks.add(Reason::TopicName, name);
+            } else {
+                rows.extend(row(name, brokers, remarks));
+            }
+        }
+        rows
+    }
+}
+
+impl Topic {
+    fn read(name: &str, item: Item, remarks: &mut Remarks) -> Option<Self> {
+        let mut fields = Fields::open(item, name, remarks)?;
+        for (key, default) in [("topicName", name), ("topicFilterType", "SINGLE_TAG"), ("topicSysFlag", "0")] {
+            fields.expect(key, default, Reason::TopicSetting);
+        }
+        if fields.take_flag("order", Reason::TopicSetting) {
+            fields.report(Reason::TopicSetting, "order: true");
+            fields.remarks.add(Reason::MessageOrder, name);
+        }
+        Some(Self {
+            read_queues: queues(&mut fields, "readQueueNums"),
+            write_queues: queues(&mut fields, "writeQueueNums"),
+            permission: permission(&mut fields),
+            kind: attributes(&mut fields),
+        })
+    }
+}
+
+fn queues(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
+    let item = fields.take(key)?;
+    if item.count().is_none() {
+        fields.report(Reason::TopicSetting, &format!("{key}: {}", item.shown()));
+    }
+    item.count()
+}
+
+/// Returns the read and write bits of `perm`. An unreadable value permits nothing.
+fn permission(fields: &mut Fields<'_>) -> i64 {
+    let Some(item) = fields.take("perm") else { return BOTH };
+    let detail = format!("perm: {}", item.shown());
+    let Some(bits) = item.count().filter(|bits| *bits < 16) else {
+        fields.report(Reason::TopicSetting, &detail);
+        return 0;
+    };
+    if bits & !BOTH != 0 {
+        fields.report(Reason::PermissionBits, &detail);
+    }
+    bits & BOTH
+}
+
+/// Returns the message type, and reports every other attribute that is not at its default.
+fn attributes(fields: &mut Fields<'_>) -> MessageType {
+    let mut kind = MessageType::Normal;
+    for (key, item) in fields.take_table("attributes") {
+        let detail = format!("{key}={}", item.shown());
+        if key == "message.type" {
+            match MessageType::parse(&item.shown().to_ascii_lowercase()) {
+                Some(known) => kind = known,
+                None => fields.report(Reason::MessageType, &detail),
+            }
+        } else if !DEFAULT_ATTRIBUTES.contains(&(&key, item.shown())) {
+            fields.report(Reason::TopicSetting, &detail);
+        }
+    }
+    kind
+}
+
+/// Returns the values of a topic. It gets the queues of all brokers, and the permissions that all of them grant.
+fn row(name: &str, brokers: &[Topic], remarks: &mut Remarks) -> Option<Value> {
+    let first = brokers.first()?;
+    for other in brokers {
+        if other.permission != first.permission {
+            remarks.add_with(Reason::BrokersDiffer, name, "perm");
+        }
+        if other.kind != first.kind {
+            remarks.add_with(Reason::BrokersDiffer, name, "message.type");
+        }
+    }
+    let sum = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
+    let (read, write) = (sum(|topic| topic.read_queues.or(topic.write_queues)), sum(|topic| topic.write_queues));
+    // Clients cannot use a direction that has no queues, whatever `perm` says.
+    let usable = |queues, bit| if queues == Some(0) { 0 } else { bit };
+    let granted = brokers.iter().fold(BOTH, |bits, topic| bits & topic.permission);
+    let allow = match granted & (usable(read, READ) | usable(write, WRITE)) {
+        BOTH => Value::Null,
+        READ => TopicAccess::Subscribe.word().into(),
+        WRITE => TopicAccess::Publish.word().into(),
+        _ => {
+            remarks.add(Reason::TopicClosed, name);
+            return None;
+        }
+    };
+    if brokers.iter().any(|topic| topic.write_queues.is_none()) {
+        remarks.add(Reason::QueuesUnknown, name);
+    } else if let Some((read, write)) = read.zip(write).filter(|(read, write)| read != write) {
+        remarks.add_with(Reason::QueuesDiffer, name, &format!("readQueueNums: {read}, writeQueueNums: {write}"));
+    }
+    let queues = write.filter(|queues| *queues > 0).or(read);
+    if let Some(queues) = queues.filter(|queues| *queues > MOST_QUEUES) {
+        remarks.add_with(Reason::TooManyQueues, name, &queues.to_string());
+    }
+    if brokers.iter().any(|topic| topic.kind == MessageType::Fifo) {
+        remarks.add(Reason::MessageOrder, name);
+    }
+    let kind = if first.kind == MessageType::Normal { Value::Null } else { first.kind.word().into() };
+    let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MOST_QUEUES).into());
+    Some(mapping([("name", name.into()), ("queues", queues), ("type", kind), ("allow", allow)]))
+}

@@ -1,0 +1,147 @@
+//! What shows that a cluster works, and what people do with it first.
+
+use super::{Phase, Step, step};
+use crate::clients::code::topic_command;
+use crate::cluster::reach::Access;
+use crate::cluster::{Cluster, Console, Login, Role, naming};
+use crate::i18n::Said;
+use crate::render::{deadline, shell_word};
+use crate::values::{Exposure, ServiceType};
+
+pub(super) const MESSAGE: Said = Said("Send a message and read it back", "发送并消费一条消息");
+
+/// Returns the steps that are the same for every tool.
+pub(super) fn steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
+    let access = Access::from(cluster);
+    [topics(cluster).or_else(|| topic(&access)), console(cluster, &access)].into_iter().flatten()
+}
+
+/// Returns the commands that wait for the brokers.
+pub(super) fn rollout(cluster: &Cluster) -> String {
+    let namespace = shell_word(&cluster.release.namespace);
+    let status = |group: &crate::cluster::BrokerGroup| {
+        format!("kubectl -n {namespace} rollout status statefulset/{}", shell_word(&group.stateful_set))
+    };
+    cluster.groups.iter().map(status).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns what selects the Jobs of a component, and their Pods.
+fn selector(cluster: &Cluster, role: Role) -> String {
+    format!("app.kubernetes.io/instance={},app.kubernetes.io/component={}", cluster.release.name, role.label())
+}
+
+/// Deletes earlier Jobs first, and waits for their Pods to go: the other commands would report their result too.
+pub(super) fn smoke_test(cluster: &Cluster, create: &str) -> Step {
+    let namespace = &cluster.release.namespace;
+    let selector = selector(cluster, Role::SmokeTest);
+    let text = format!(
+        "kubectl -n {namespace} delete job --cascade=foreground -l {selector}\n\
+         {create}\n\
+         kubectl -n {namespace} wait --for=condition=complete --timeout={}s job -l {selector}\n\
+         kubectl -n {namespace} logs -l {selector}",
+        deadline(cluster)
+    );
+    step(Phase::Try, MESSAGE, &[], text)
+}
+
+/// The Services whose addresses somebody must tell to brokers, proxies or clients.
+fn load_balanced(cluster: &Cluster) -> Vec<String> {
+    let release = &cluster.release.name;
+    let is_balanced = *cluster.external.exposure == Exposure::LoadBalancer;
+    let members = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
+    let servers = [naming::name_servers(release)].into_iter();
+    let proxies = cluster.proxies.iter().filter(|proxies| *proxies.service == ServiceType::LoadBalancer);
+    let balanced = if is_balanced { servers.chain(members).collect() } else { Vec::new() };
+    balanced.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
+}
+
+/// Returns the step that tells the addresses of load balancers, where the values lack some.
+///
+/// Kubernetes gives the addresses, and brokers must know them: so the first manifests cannot have them.
+pub(super) fn balancers(cluster: &Cluster) -> Option<Step> {
+    let is_known = |service: &String| cluster.external.load_balancer_at(service).is_some();
+    if load_balanced(cluster).iter().all(is_known) {
+        return None;
+    }
+    let about = Said(
+        "Let clients outside in: run this when `kubectl -n {} get services` shows an address for each load balancer. \
+         Then apply once more: on the command line with `-f addresses.yaml` behind `-f values.yaml`, on the page with \
+         these addresses in the form under external",
+        "让集群外的客户端能够连接：`kubectl -n {} get services` 显示每个负载均衡器都有地址后运行此命令。\
+         然后再部署一次：在命令行中，在 `-f values.yaml` 之后加上 `-f addresses.yaml`；在网页中，把这些地址填入表单的 external",
+    );
+    let (namespace, release) = (&cluster.release.namespace, &cluster.release.name);
+    let text = format!(
+        "kubectl -n {namespace} get services -l app.kubernetes.io/instance={release} -o jsonpath='\
+         {{\"external: {{loadBalancer: {{addresses: {{\"}}\
+         {{range .items[?(@.spec.type==\"LoadBalancer\")]}}{{.metadata.name}}{{\": \"}}\
+         {{.status.loadBalancer.ingress[0].ip}}{{.status.loadBalancer.ingress[0].hostname}}{{\", \"}}{{end}}\
+         {{\"}}}}}}\\n\"}}' > addresses.yaml"
+    );
+    Some(step(Phase::Apply, about, &[namespace], text))
+}
+
+fn topics(cluster: &Cluster) -> Option<Step> {
+    cluster.topics.as_ref()?;
+    let about = Said(
+        "Wait until every broker knows the topics, and see what was created",
+        "等待主题在所有 Broker 上生效，并查看创建了哪些主题",
+    );
+    let namespace = &cluster.release.namespace;
+    let selector = selector(cluster, Role::Topics);
+    let text = format!(
+        "kubectl -n {namespace} wait --for=condition=complete --timeout=600s job -l {selector}\n\
+         kubectl -n {namespace} logs -l {selector} --tail=-1"
+    );
+    Some(step(Phase::Try, about, &[], text))
+}
+
+fn topic(access: &Access) -> Option<Step> {
+    let about = Said("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
+    Some(step(Phase::Try, about, &[], topic_command(access, "my-topic")?))
+}
+
+fn console(cluster: &Cluster, access: &Access) -> Option<Step> {
+    let console = cluster.console.as_ref()?;
+    let mut way = way_to_console(cluster, console, access);
+    if console.login == Login::Accounts
+        && let Some(acl) = cluster.acl.as_ref()
+    {
+        let (english, secret) = (&way.about, &acl.admin_secret);
+        way.about = format!("{english}. Sign in with an account of RocketMQ, such as the one in the Secret {secret}");
+        way.about_zh = format!("{}。以 RocketMQ 账号登录，例如 Secret {secret} 中的账号", way.about_zh);
+    }
+    Some(way)
+}
+
+fn way_to_console(cluster: &Cluster, console: &Console, access: &Access) -> Step {
+    let (namespace, name) = (&cluster.release.namespace, naming::console(&cluster.release.name));
+    let endpoint = access.services.iter().find(|one| one.role == Role::Console);
+    let outside = endpoint.and_then(|endpoint| endpoint.outside.as_ref());
+    let at = |about, address: &str, text: String| step(Phase::Try, about, &[address], text);
+    if let Some(ingress) = &console.ingress {
+        let about = Said(
+            "Open the console at {}, when your DNS leads this name to the address that this shows",
+            "在 {} 打开控制台；你的 DNS 须将此名称指向以下命令显示的地址",
+        );
+        let scheme = if ingress.tls_secret.is_empty() { "http" } else { "https" };
+        let text = format!("kubectl -n {namespace} get ingress {name}");
+        return at(about, &format!("{scheme}://{}", ingress.host), text);
+    }
+    match (*console.service, outside) {
+        (_, Some(outside)) => {
+            let address = format!("http://{}:{}", outside.address, outside.port);
+            at(Said("Open the console: {}", "打开控制台：{}"), &address, String::new())
+        }
+        (ServiceType::NodePort | ServiceType::LoadBalancer, None) => {
+            let about = Said("Find the address or node port of the console", "查看控制台的地址或节点端口");
+            at(about, "", format!("kubectl -n {namespace} get service {name}"))
+        }
+        (ServiceType::ClusterIp, None) => {
+            let about =
+                Said("Open the console at {}, while this runs", "保持下面的命令运行，然后在浏览器中打开控制台：{}");
+            let text = format!("kubectl -n {namespace} port-forward service/{name} {}", console.port);
+            at(about, &format!("http://localhost:{}", console.port), text)
+        }
+    }
+}

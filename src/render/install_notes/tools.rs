@@ -1,0 +1,95 @@
+//! The steps that differ from tool to tool.
+
+use super::{Phase, Step, after, step};
+use crate::cluster::{Cluster, Release};
+use crate::i18n::Said;
+use crate::render::shell_word;
+
+/// The chart as a release has it, and as the page offers it.
+const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
+
+/// Where `cargo xtask install` puts the Helm 4 plugin. In the default directory, it would break the plugins of Helm 3.
+const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
+
+/// kubectl alone, with files that the page offers: a reader of the page may have no `rmq`.
+pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
+    let apply = |about, text: &str| step(Phase::Apply, about, &[], text);
+    vec![
+        apply(Said("See what would change", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
+        apply(
+            Said(
+                "Apply it; to a running cluster, only while all its brokers are ready",
+                "部署；更新运行中的集群时，须等所有 Broker 就绪",
+            ),
+            "kubectl apply --server-side -f manifests.yaml",
+        ),
+        apply(Said("Wait for the brokers", "等待 Broker 就绪"), &after::rollout(cluster)),
+        after::smoke_test(cluster, "kubectl create -f smoke-test.yaml"),
+    ]
+}
+
+/// Helm 3 takes a program as post-renderer.
+pub(super) fn helm3(release: &Release) -> Vec<Step> {
+    let about = Said(
+        "Install the chart, or upgrade the release while all its brokers are ready. \
+         `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
+        "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
+    );
+    let install = upgrade(release, "--post-renderer rmq --post-renderer-args post-render");
+    vec![step(Phase::Apply, about, &[], install), test(release)]
+}
+
+/// Helm 4 takes the name of an installed plugin as post-renderer.
+pub(super) fn helm4(release: &Release) -> Vec<Step> {
+    let about = Said(
+        "Install the chart, or upgrade the release while all its brokers are ready. \
+         `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
+         Helm 4 hides its errors, so read them in `report.txt`",
+        "安装 chart，或在所有 Broker 就绪时升级 release。\
+         `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中。\
+         Helm 4 不显示它的错误信息，请查看 `report.txt`",
+    );
+    let upgrade = upgrade(release, "--post-renderer rmq-post-renderer");
+    let install = format!("HELM_PLUGINS={HELM4_PLUGINS} RMQ_REPORT=report.txt {upgrade}");
+    vec![step(Phase::Apply, about, &[], install), test(release)]
+}
+
+/// Argo CD runs no post-renderer: it is given the manifests.
+pub(super) fn argocd(release: &Release) -> Vec<Step> {
+    let repository = Said(
+        "Put values and manifests into the repository, again after every change of the values, and commit them while all brokers are ready",
+        "将 values 和清单放入代码仓库，并在所有 Broker 就绪时提交；每次修改 values 后重做",
+    );
+    let own = Said(
+        "Tell Argo CD of them: save this as application.yaml, with the address of the repository, and apply it",
+        "告知 Argo CD：填入仓库地址，存为 application.yaml 并部署",
+    );
+    let write = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
+    vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, own, &[], application(release))]
+}
+
+fn application(release: &Release) -> String {
+    format!(
+        "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata:\n  name: \"{name}\"\n  namespace: argocd\nspec:\n  \
+         project: default\n  source:\n    repoURL: https://git.example/platform.git\n    targetRevision: HEAD\n    \
+         path: manifests\n  destination:\n    server: https://kubernetes.default.svc\n    namespace: \"{namespace}\"\n  \
+         syncPolicy:\n    syncOptions:\n    - CreateNamespace=true\n    - ServerSideApply=true\n",
+        name = release.name,
+        namespace = release.namespace
+    )
+}
+
+/// Returns what installs a release of the chart, or brings it up to date.
+fn upgrade(release: &Release, post_renderer: &str) -> String {
+    format!(
+        "helm upgrade --install {name} ./{CHART} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
+        name = shell_word(&release.name),
+        namespace = shell_word(&release.namespace)
+    )
+}
+
+/// Returns the step that tries a release out.
+fn test(release: &Release) -> Step {
+    let text = format!("helm test {} -n {}", shell_word(&release.name), shell_word(&release.namespace));
+    step(Phase::Try, after::MESSAGE, &[], text)
+}

@@ -1,0 +1,42 @@
+//! The keys of broker.conf that `rmq` derives from other values.
+
+use super::Mode::{self, Controller, Dledger, Replicated};
+
+/// Keys that `rmq` writes in every mode, with what to do instead.
+pub(crate) const DERIVED: &[(&str, &str)] = &[
+    ("brokerClusterName", "set `clusterName`"),
+    ("brokerIP1", "set `external.advertise`"),
+    ("brokerIP2", "take it out: it is the full DNS name of each Pod"),
+    ("brokerId", "take it out: it follows from the ordinal of each Pod"),
+    ("brokerName", "set `broker.groupOverrides.INDEX.brokerName`"),
+    ("brokerRole", "take it out: it follows from the mode"),
+    ("enableControllerMode", "set `mode`"),
+    ("enableDLegerCommitLog", "set `mode`"),
+    ("listenPort", "set `broker.port`"),
+    ("metricsExporterType", "set `metrics.enabled`"),
+    ("metricsPromExporterHost", "take it out: it must be 0.0.0.0, or metrics are bound to the advertised address"),
+    ("metricsPromExporterPort", "set `metrics.port`"),
+    ("namesrvAddr", "set `namesrv.replicas` and `namesrv.port`: every name server is listed"),
+    ("rocketmqHome", "set `image.home`"),
+    ("storePathCommitLog", "take it out: with it DLedger never deletes old files (apache/rocketmq issue 9854)"),
+    ("storePathRootDir", "set `broker.groupOverrides.INDEX.storePath`"),
+];
+
+/// Keys that `rmq` writes in some modes; the others do not want them.
+pub(crate) const OF_MODES: &[(&str, &[Mode], &str)] = &[
+    ("allAckInSyncStateSet", &[Controller], "set `broker.acknowledge`"),
+    ("controllerAddr", &[Controller], "set `controller.replicas`: every controller is listed"),
+    ("dLegerGroup", &[Dledger], "set `broker.groupOverrides.INDEX.brokerName`"),
+    ("dLegerPeers", &[Dledger], "set `broker.groupOverrides.INDEX.peers`"),
+    ("dLegerSelfId", &[Dledger], "take it out: each member is `n` and its ordinal"),
+    ("enableSlaveActingMaster", &[Replicated], "take it out: where brokers have names, it keeps the master offline"),
+    ("haListenPort", &[Controller, Replicated], "remove it: `rmq` sets the replication port"),
+    ("inSyncReplicas", &[Replicated], "set `broker.acknowledge`"),
+    ("minInSyncReplicas", &[Controller], "set `broker.acknowledge`"),
+    ("storePathDLedgerCommitLog", &[Dledger], "set `broker.groupOverrides.INDEX.storePath`"),
+];
+
+/// Returns true for a key of broker.conf that `rmq` works out from other values.
+pub fn is_derived_key(key: &str) -> bool {
+    DERIVED.iter().any(|(derived, _)| *derived == key) || OF_MODES.iter().any(|(derived, ..)| *derived == key)
+}

@@ -1,0 +1,320 @@
+//! Forms of RocketMQ, and of paths.
+
+use super::{Format, Refusal, decide, has_no_control, is_dns_name, is_number};
+use crate::k8s::PortRange;
+
+/// A version of RocketMQ.
+pub const VERSION: Format = Format {
+    expected: "a version of three numbers",
+    help: "write the full version, such as `4.9.7`; the image is chosen with `image.repository` and `image.tag`",
+    pattern: Some("^[0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4}$"),
+    check: check_version,
+};
+
+/// The name of a RocketMQ cluster or broker: it becomes the name of a topic.
+pub const BROKER_NAME: Format = Format {
+    expected: "a name as RocketMQ takes it",
+    help: "write at most 127 letters, digits, `-` and `_`, not beginning with `-`: RocketMQ makes a topic of this name",
+    pattern: Some("^[A-Za-z0-9_][A-Za-z0-9_-]{0,126}$"),
+    check: |text| decide((1..=127).contains(&text.len()) && text.bytes().all(is_word) && !text.starts_with('-')),
+};
+
+/// The name of an account.
+pub const USER_NAME: Format = Format {
+    expected: "the name of an account",
+    help: "write at most 64 letters, digits, `-`, `_` and `.`",
+    pattern: Some("^[A-Za-z0-9_.-]{1,64}$"),
+    check: |text| decide((1..=64).contains(&text.len()) && text.bytes().all(|byte| is_word(byte) || byte == b'.')),
+};
+
+/// A topic, a group, or all of them.
+pub const RESOURCE: Format = Format {
+    expected: "a name as RocketMQ takes it, or `*`",
+    help: "write letters, digits, `-` and `_`, such as `orders`, or `*` for all; a part of a name does not do",
+    pattern: Some("^([A-Za-z0-9_-]*|[*])$"),
+    check: |text| decide(text == "*" || (text.len() <= 127 && text.bytes().all(is_word))),
+};
+
+/// A topic that applications may use.
+pub const TOPIC: Format = Format {
+    expected: "the name of a topic",
+    help: "write at most 127 letters, digits, `-` and `_`, such as `orders`, and none that RocketMQ uses itself",
+    pattern: Some("^[A-Za-z0-9_-]{1,127}$"),
+    check: |text| decide((1..=127).contains(&text.len()) && text.bytes().all(is_word) && !is_system_topic(text)),
+};
+
+/// A group of consumers.
+pub const CONSUMER_GROUP: Format = Format {
+    expected: "the name of a consumer group",
+    help: "write at most 120 letters, digits, `-` and `_`, such as `order-workers`",
+    pattern: Some("^[A-Za-z0-9_-]{1,120}$"),
+    check: |text| decide((1..=120).contains(&text.len()) && text.bytes().all(is_word)),
+};
+
+/// Returns true for topics that RocketMQ keeps for itself: brokers refuse to make them.
+fn is_system_topic(topic: &str) -> bool {
+    const NAMES: [&str; 7] = [
+        "TBW102",
+        "BenchmarkTest",
+        "SCHEDULE_TOPIC_XXXX",
+        "TRANS_CHECK_MAX_TIME_TOPIC",
+        "SELF_TEST_TOPIC",
+        "OFFSET_MOVED_EVENT",
+        "CHECKPOINT_TOPIC",
+    ];
+    NAMES.contains(&topic) || ["rmq_sys_", "RMQ_SYS_"].iter().any(|start| topic.starts_with(start))
+}
+
+/// A path in a container or on a node.
+pub const ABSOLUTE_PATH: Format = Format {
+    expected: "an absolute path",
+    help: "write a path that begins with `/`, without `..` and without `:`, such as `/var/lib/rocketmq`",
+    pattern: Some("^/"),
+    check: |text| decide(is_absolute_path(text)),
+};
+
+/// The key of a properties file.
+pub const CONFIG_KEY: Format = Format {
+    expected: "a config key",
+    help: "write the key as RocketMQ spells it: letters, digits, `.`, `_` and `-`, such as `flushDiskType`",
+    pattern: Some("^[A-Za-z][A-Za-z0-9_.-]*$"),
+    check: |text| decide(is_config_key(text)),
+};
+
+/// The value of a properties file: RocketMQ keeps blanks around it, and they break numbers and names.
+pub const CONFIG_VALUE: Format = Format {
+    expected: "a config value on one line",
+    help: "write the value on one line, without blanks around it",
+    pattern: None,
+    check: |text| decide(has_no_control(text) && text.trim() == text),
+};
+
+/// The number of a broker group.
+pub const GROUP_INDEX: Format = Format {
+    expected: "the number of a broker group",
+    help: "write the number of the group, counted from 0, as the key: `\"0\": {brokerName: broker-a}`",
+    pattern: Some("^(0|[1-9][0-9]{0,3})$"),
+    check: |text| decide(is_group_index(text)),
+};
+
+/// One option of the JVM.
+pub const JVM_OPTION: Format = Format {
+    expected: "one option of the Java machine",
+    help: "write each option as an item of its own that begins with `-`, such as `-XX:+UseG1GC`",
+    pattern: Some("^-\\S"),
+    check: check_jvm_option,
+};
+
+/// Memory that the options set would not be counted against the limit of the container.
+fn check_jvm_option(text: &str) -> Result<(), Refusal> {
+    if ["-Xms", "-Xmx"].iter().any(|option| text.starts_with(option)) {
+        return Err(Refusal::Because("set `heap` instead: it is checked against the memory limit"));
+    }
+    if text.starts_with("-XX:MaxDirectMemorySize") {
+        return Err(Refusal::Because("set `direct` of the brokers instead: it is checked against the memory limit"));
+    }
+    let head = text.split(char::is_whitespace).next().unwrap_or_default();
+    if head.starts_with("--") && !head.contains('=') && head != text {
+        return Err(Refusal::Because(
+            "write `=` in place of the space, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
+        ));
+    }
+    let is_one = head == text || takes_blanks(head);
+    decide(is_one && text.starts_with('-') && text.len() > 1 && has_no_control(text) && text.trim() == text)
+}
+
+/// Returns true for the start of an option whose value is a text: with a blank in any other, Java does not start.
+fn takes_blanks(head: &str) -> bool {
+    match head.strip_prefix("-XX:") {
+        Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
+            let number = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
+            number.parse::<f64>().is_err()
+        }),
+        None => head.starts_with("-D") || head.contains([':', '=']),
+    }
+}
+
+/// Returns true when Java takes a second option in the text for a part of the first.
+pub(crate) fn hides_option(text: &str) -> bool {
+    text.starts_with('-') && [" -D", " -X", " --"].iter().any(|start| text.contains(start))
+}
+
+/// A member of a Raft group as DLedger writes it.
+pub const PEER: Format = Format {
+    expected: "a Raft peer",
+    help: "write `ID-HOST:PORT` with an id of one letter and a number, such as `n0-broker-0.example.svc:40911`",
+    pattern: Some("^[a-z][0-9]{1,4}-[a-z0-9.-]+:[0-9]{1,5}$"),
+    check: |text| decide(is_peer(text)),
+};
+
+/// A time as Prometheus writes it.
+pub const DURATION: Format = Format {
+    expected: "a time",
+    help: "write a whole number and `s`, `m` or `h`, such as `30s` or `10m`",
+    pattern: Some("^[1-9][0-9]{0,4}[smh]$"),
+    check: |text| decide(seconds(text).is_some()),
+};
+
+/// A scrape interval. Prometheus takes a series for gone after five minutes, so it must be well below that.
+pub const INTERVAL: Format = Format {
+    expected: "a time of at most two minutes",
+    help: "write a whole number and `s`, such as `30s`",
+    pattern: Some("^[1-9][0-9]{0,2}[sm]$"),
+    check: |text| decide(seconds(text).is_some_and(|seconds| seconds <= 120)),
+};
+
+/// Returns the seconds of a [`DURATION`].
+pub fn seconds(text: &str) -> Option<u32> {
+    let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
+
+    let of_unit = match unit {
+        "s" => 1,
+        "m" => 60,
+        "h" => 3600,
+        _ => return None,
+    };
+    let count: u32 = number.parse().ok()?;
+    (is_number(number, 5) && !number.starts_with('0')).then(|| count * of_unit)
+}
+
+/// Two ports with a `-` between them.
+pub const PORT_RANGE: Format = Format {
+    expected: "a range of ports",
+    help: "write the lowest and the highest port with `-` between them, such as `30000-32767`",
+    pattern: Some("^[0-9]{1,5}-[0-9]{1,5}$"),
+    check: |text| decide(PortRange::parse(text).is_some()),
+};
+
+fn check_version(text: &str) -> Result<(), Refusal> {
+    if text.split('.').count() == 3 && text.split('.').all(|part| is_number(part, 4)) {
+        return Ok(());
+    }
+    if text.strip_prefix('v').is_some_and(|rest| check_version(rest).is_ok()) {
+        return Err(Refusal::Because("leave the `v` out"));
+    }
+    Err(Refusal::Plain)
+}
+
+pub(super) fn is_word(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_')
+}
+
+pub(super) fn is_port(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit()) && text.parse::<u16>().is_ok_and(|port| port > 0)
+}
+
+fn is_absolute_path(text: &str) -> bool {
+    let is_good = has_no_control(text) && !text.contains([':', '\\']) && text.trim() == text && text.len() <= 4096;
+    is_good && text.starts_with('/') && !text.split('/').any(|part| part == "..")
+}
+
+fn is_config_key(text: &str) -> bool {
+    let is_good = text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.len() <= 128;
+    is_good && text.bytes().all(|byte| is_word(byte) || byte == b'.')
+}
+
+fn is_group_index(text: &str) -> bool {
+    is_number(text, 4) && (text == "0" || !text.starts_with('0'))
+}
+
+fn is_peer(text: &str) -> bool {
+    let Some((id, address)) = text.split_once('-') else { return false };
+    let Some((host, port)) = address.split_once(':') else { return false };
+    let number = id.strip_prefix(|c: char| c.is_ascii_lowercase()).unwrap_or_default();
+    is_group_index(number) && is_dns_name(host) && is_port(port)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_of_rocketmq() {
+        for (format, text, want) in [
+            (&VERSION, "4.9.7", true),
+            (&VERSION, "5.5.0", true),
+            (&VERSION, "v4.9.7", false),
+            (&VERSION, "4.9", false),
+            (&VERSION, "4.9.x", false),
+            (&VERSION, "latest", false),
+            (&BROKER_NAME, "DefaultCluster", true),
+            (&BROKER_NAME, "a b", false),
+            (&BROKER_NAME, "-x", false),
+            (&BROKER_NAME, "集群", false),
+            (&USER_NAME, "orders.eu-1", true),
+            (&USER_NAME, "a b", false),
+            (&TOPIC, "orders_eu-1", true),
+            (&TOPIC, "orders.eu", false),
+            (&TOPIC, "SELF_TEST_TOPIC", false),
+            (&TOPIC, "rmq_sys_orders", false),
+            (&CONSUMER_GROUP, "order-workers", true),
+            (&CONSUMER_GROUP, "%RETRY%order-workers", false),
+            (&RESOURCE, "orders", true),
+            (&RESOURCE, "orders-*", false),
+            (&RESOURCE, "*", true),
+            (&RESOURCE, "o*s", false),
+            (&CONFIG_KEY, "flushDiskType", true),
+            (&CONFIG_KEY, "a b", false),
+            (&CONFIG_KEY, "a=b", false),
+            (&CONFIG_VALUE, "ASYNC_FLUSH", true),
+            (&CONFIG_VALUE, "", true),
+            (&CONFIG_VALUE, " x", false),
+            (&CONFIG_VALUE, "a\nb", false),
+            (&CONFIG_VALUE, "a\\b", true),
+            (&GROUP_INDEX, "0", true),
+            (&GROUP_INDEX, "12", true),
+            (&GROUP_INDEX, "01", false),
+            (&GROUP_INDEX, "a", false),
+            (&JVM_OPTION, "-Xss1m", true),
+            (&JVM_OPTION, "Xss1m", false),
+            (&JVM_OPTION, "-", false),
+            (&PEER, "n0-broker-0.broker.mq.svc:40911", true),
+            (&PEER, "n0-10.0.0.1:40911", true),
+            (&PEER, "broker-0:40911", false),
+            (&PEER, "n0-broker", false),
+            (&PORT_RANGE, "30000-32767", true),
+            (&PORT_RANGE, "32767-30000", false),
+            (&PORT_RANGE, "0-10", false),
+            (&PORT_RANGE, "30000", false),
+            (&PORT_RANGE, "30000-70000", false),
+            (&DURATION, "10m", true),
+            (&DURATION, "99999h", true),
+            (&DURATION, "0s", false),
+            (&DURATION, "10", false),
+            (&DURATION, "1h30m", false),
+            (&DURATION, "三m", false),
+            (&INTERVAL, "2m", true),
+            (&INTERVAL, "121s", false),
+        ] {
+            assert_eq!(format.accepts(text), want, "{} {text}", format.expected);
+        }
+    }
+
+    #[test]
+    fn options_with_blanks() {
+        for (text, want) in [
+            ("-Xss1m -XX:+UseG1GC", false),
+            ("-XX:+UseG1GC -Xss1m", false),
+            ("-XX:MaxGCPauseMillis=200 -Xss1m", false),
+            ("--add-opens java.base/java.nio=ALL-UNNAMED", false),
+            ("-Dtitle=our brokers", true),
+            ("-XX:OnOutOfMemoryError=kill -9 %p", true),
+            ("-Xlog:gc*:file=/home/rocketmq/logs/a b.log", true),
+        ] {
+            assert_eq!(JVM_OPTION.accepts(text), want, "{text}");
+        }
+    }
+
+    #[test]
+    fn paths() {
+        for (format, text, want) in [
+            (&ABSOLUTE_PATH, "/var/lib/rocketmq", true),
+            (&ABSOLUTE_PATH, "/", true),
+            (&ABSOLUTE_PATH, "var/lib", false),
+            (&ABSOLUTE_PATH, "/a/../b", false),
+            (&ABSOLUTE_PATH, "C:\\data", false),
+        ] {
+            assert_eq!(format.accepts(text), want, "{} {text}", format.expected);
+        }
+    }
+}
