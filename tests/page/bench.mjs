@@ -1,13 +1,13 @@
-// How quick the page is, beside the same page with a worker that only echoes:
-//   node bench.mjs --chromium PROGRAM --site FOLDER [--keys N]
-// prints JSON. The echo worker answers each request with what the real one has answered to the same request before, so
-// that messages and drawing are equal and only the work of the module differs.
+// Measures the web UI's latency against a baseline whose worker only replays responses, and prints JSON:
+//   node bench.mjs --chromium PROGRAM --site DIRECTORY [--keys N]
+// The echo worker replays the real worker's recorded responses. Messaging and rendering are therefore the same in both
+// runs, and only the time spent in the WebAssembly module differs.
 import { parseArgs } from "node:util";
 import { launch, open } from "./browser.mjs";
 import { serve } from "./server.mjs";
-import { fresh } from "./user.mjs";
+import { waitForResult } from "./user.mjs";
 
-const { values: given } = parseArgs({
+const { values: options } = parseArgs({
   options: { chromium: { type: "string" }, site: { type: "string" }, keys: { type: "string", default: "120" } },
 });
 
@@ -15,14 +15,14 @@ const CLUSTERS = {
   "default cluster": "broker:\n  config:\n    fileReservedTime: 7",
   "100 broker groups": "broker:\n  groups: 100\n  config:\n    fileReservedTime: 7",
 };
-const ROUND = 20;
+const KEYS_PER_ROUND = 20;
 
-/** Runs before the page: keeps every answer of the worker, and the time from a key to the panel that shows its result. */
-function watch() {
+/** Init script: records the worker's responses, and the time from each keystroke until the panel shows its result. */
+function instrument() {
   window.answers = {};
   const requests = new Map();
-  const Real = Worker;
-  window.Worker = class extends Real {
+  const NativeWorker = Worker;
+  window.Worker = class extends NativeWorker {
     constructor(...args) {
       super(...args);
       this.addEventListener("message", ({ data }) => {
@@ -36,24 +36,24 @@ function watch() {
     }
   };
   window.times = [];
-  let pressed = null;
-  window.addEventListener("keydown", () => (pressed = performance.now()), { capture: true });
-  const look = () => {
+  let pressedAt = null;
+  window.addEventListener("keydown", () => (pressedAt = performance.now()), { capture: true });
+  const observePanel = () => {
     const panel = document.querySelector("#panel");
-    if (panel === null) return requestAnimationFrame(look);
+    if (panel === null) return requestAnimationFrame(observePanel);
     window.loaded = null;
     const observer = new MutationObserver(() => {
       if (panel.dataset.state !== "fresh") return;
       window.loaded ??= performance.now();
-      if (pressed !== null) window.times.push(performance.now() - pressed);
-      pressed = null;
+      if (pressedAt !== null) window.times.push(performance.now() - pressedAt);
+      pressedAt = null;
     });
     return observer.observe(panel, { attributes: true, attributeFilter: ["data-state"] });
   };
-  requestAnimationFrame(look);
+  requestAnimationFrame(observePanel);
 }
 
-function echo(answers) {
+function echoWorkerSource(answers) {
   return `const answers = ${JSON.stringify(answers)};
     self.onmessage = ({ data }) => {
       if ("wasm" in data) self.postMessage({ ready: answers.ready });
@@ -62,75 +62,75 @@ function echo(answers) {
     };`;
 }
 
-const browser = await launch(given);
-const results = { chromium: browser.version(), typing: [], cold: await cold() };
-for (const [name, values] of Object.entries(CLUSTERS)) results.typing.push({ name, ...(await typing(values)) });
+const browser = await launch(options);
+const results = { chromium: browser.version(), typing: [], cold: await measureColdStart() };
+for (const [name, values] of Object.entries(CLUSTERS)) results.typing.push({ name, ...(await measureTyping(values)) });
 await browser.close();
 console.log(JSON.stringify(results));
 
-/** Returns what a profile that has never seen the page loads until the first preview, and how long that takes. */
-async function cold() {
+/** Returns the files that a new browser profile loads before the first preview, and the median time that takes. */
+async function measureColdStart() {
   const times = [];
   let loaded = [];
   for (let run = 0; run < 5; run += 1) {
-    const server = await serve(given.site);
-    const one = await begin(server, CLUSTERS["default cluster"]);
-    times.push(await one.page.evaluate(() => window.loaded));
+    const server = await serve(options.site);
+    const session = await openWithValues(server, CLUSTERS["default cluster"]);
+    times.push(await session.page.evaluate(() => window.loaded));
     loaded = [...new Set(server.requests)].map((path) => (path === "/" ? "index.html" : path.slice(1)));
-    await one.close();
+    await session.close();
     server.close();
   }
   return { milliseconds: times.sort((a, b) => a - b)[2], loaded };
 }
 
-async function typing(values) {
-  const server = await serve(given.site);
-  const real = await begin(server, values);
-  await press(real.page, 4);
+async function measureTyping(values) {
+  const server = await serve(options.site);
+  const real = await openWithValues(server, values);
+  await typeKeys(real.page, 4);
   const answers = await real.page.evaluate(() => window.answers);
-  const echoed = await serve(given.site, (path) => (/worker-.*\.js$/.test(path) ? { status: 200, body: echo(answers) } : null));
-  const other = await begin(echoed, values);
-  for (const one of [real, other]) {
-    await press(one.page, ROUND);
-    await one.page.evaluate(() => window.times.splice(0));
+  const echoServer = await serve(options.site, (path) => (/worker-.*\.js$/.test(path) ? { status: 200, body: echoWorkerSource(answers) } : null));
+  const baseline = await openWithValues(echoServer, values);
+  for (const session of [real, baseline]) {
+    await typeKeys(session.page, KEYS_PER_ROUND);
+    await session.page.evaluate(() => window.times.splice(0));
   }
-  for (let done = 0; done < Number(given.keys); done += ROUND) {
-    for (const one of [real, other]) {
-      await one.page.bringToFront();
-      await press(one.page, ROUND);
+  for (let typed = 0; typed < Number(options.keys); typed += KEYS_PER_ROUND) {
+    for (const session of [real, baseline]) {
+      await session.page.bringToFront();
+      await typeKeys(session.page, KEYS_PER_ROUND);
     }
   }
-  const [ours, theirs] = [await real.page.evaluate(() => window.times), await other.page.evaluate(() => window.times)];
-  for (const one of [real, other]) {
-    if (one.troubles.length > 0) throw new Error(one.troubles.join("\n"));
-    await one.close();
+  const [realTimes, echoTimes] = [await real.page.evaluate(() => window.times), await baseline.page.evaluate(() => window.times)];
+  for (const session of [real, baseline]) {
+    if (session.problems.length > 0) throw new Error(session.problems.join("\n"));
+    await session.close();
   }
-  for (const one of [server, echoed]) one.close();
-  return { keys: ours.length, p50: at(ours, 0.5), p95: at(ours, 0.95), echoP50: at(theirs, 0.5), echoP95: at(theirs, 0.95) };
+  for (const running of [server, echoServer]) running.close();
+  return { keys: realTimes.length, p50: percentile(realTimes, 0.5), p95: percentile(realTimes, 0.95), echoP50: percentile(echoTimes, 0.5), echoP95: percentile(echoTimes, 0.95) };
 }
 
-/** Opens the page as a reader of a link does, with the cursor behind the last digit. */
-async function begin(server, values) {
+/** Opens the page with `values` as its saved state, and puts the cursor at the end of the text. */
+async function openWithValues(server, values) {
   const prepare = async (page) => {
-    await page.addInitScript(watch);
+    await page.addInitScript(instrument);
     await page.addInitScript((state) => localStorage.setItem("rmq-page", state), JSON.stringify({ values }));
   };
-  const one = await open(browser, server.url, { prepare });
-  await fresh(one.page);
-  await one.page.getByRole("textbox", { name: "Values as YAML" }).focus();
-  await one.page.keyboard.press("Control+End");
-  return one;
+  const session = await open(browser, server.url, { prepare });
+  await waitForResult(session.page);
+  await session.page.getByRole("textbox", { name: "Values as YAML" }).focus();
+  await session.page.keyboard.press("Control+End");
+  return session;
 }
 
-/** Types a digit and takes it away again, and waits each time for what it brings. */
-async function press(page, count) {
+/** Alternately types and deletes a digit, and waits for the result after each keystroke. */
+async function typeKeys(page, count) {
   for (let key = 0; key < count; key += 1) {
     await page.keyboard.press(key % 2 === 0 ? "2" : "Backspace");
-    await fresh(page);
+    await waitForResult(page);
   }
 }
 
-function at(times, part) {
+function percentile(times, fraction) {
   const sorted = [...times].sort((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))];
+  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))];
 }

@@ -1,29 +1,29 @@
-// Every kind of control, by the text that it makes.
+// The form view: each type of control is checked by the YAML that it produces.
 import assert from "node:assert/strict";
-import { fresh, paste, values, view, waitFor } from "./user.mjs";
+import { waitForResult, paste, readValues, selectView, waitFor } from "./user.mjs";
 
-const YAML = "Values as YAML";
+const VALUES_LABEL = "Values as YAML";
 const TEXT = "# my cluster\nversion: 4.9.7 # pinned\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
 
-async function opened({ serve, open }) {
+async function openForm({ serve, open }) {
   const { page } = await open((await serve()).url);
-  await fresh(page);
-  await write(page, TEXT);
+  await waitForResult(page);
+  await setValues(page, TEXT);
   return page;
 }
 
-/** Puts a text in place of the values, and goes on with the form. */
-async function write(page, text) {
-  if ((await page.locator(".form").count()) > 0) await view(page, "YAML");
-  await paste(page, YAML, text);
-  await fresh(page);
-  await view(page, "Form");
+/** Replaces the values, then switches to the form view. */
+async function setValues(page, text) {
+  if ((await page.locator(".form").count()) > 0) await selectView(page, "YAML");
+  await paste(page, VALUES_LABEL, text);
+  await waitForResult(page);
+  await selectView(page, "Form");
 }
 
-/** Waits until the text has these lines, and still those that it had. */
-async function has(page, lines) {
+/** Waits until the values contain `lines`, and checks that the original comments are preserved. */
+async function waitForLines(page, lines) {
   for (let attempt = 0; ; attempt += 1) {
-    const text = await values(page);
+    const text = await readValues(page);
     if (text.includes(lines)) {
       for (const line of ["# my cluster", "version: 4.9.7 # pinned"]) assert.ok(text.includes(line), text);
       return text;
@@ -33,7 +33,7 @@ async function has(page, lines) {
   }
 }
 
-async function section(page, ...path) {
+async function expandSection(page, ...path) {
   for (const [depth] of path.entries()) {
     const details = page.locator(`details[data-path="${path.slice(0, depth + 1).join(".")}"]`);
     if (!(await details.evaluate((element) => element.open))) await details.locator("summary").first().click();
@@ -45,97 +45,97 @@ function field(page, path) {
 }
 
 export const tests = {
-  "texts, numbers, choices and switches": async (tools) => {
-    const page = await opened(tools);
+  "strings, numbers, enums and booleans": async (tools) => {
+    const page = await openForm(tools);
     await field(page, "timezone").getByRole("textbox").fill("Europe/Berlin");
-    await has(page, "\ntimezone: Europe/Berlin\n");
-    await section(page, "broker");
+    await waitForLines(page, "\ntimezone: Europe/Berlin\n");
+    await expandSection(page, "broker");
     const groups = field(page, "broker.groups").getByRole("spinbutton");
-    // As by hand: in Firefox, Playwright's `fill` leaves the old digits of a number.
+    // Type the digit: in Firefox, Playwright's `fill` does not clear a number input.
     await groups.press("Control+a");
     await groups.pressSequentially("3");
-    await has(page, "\n  groups: 3\n");
+    await waitForLines(page, "\n  groups: 3\n");
     await field(page, "mode").getByRole("combobox").selectOption("dledger");
-    await has(page, "\nmode: dledger\n");
+    await waitForLines(page, "\nmode: dledger\n");
     await field(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("true");
-    await has(page, "\nacceptKnownDataLoss: true\n");
+    await waitForLines(page, "\nacceptKnownDataLoss: true\n");
     await field(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("");
     await field(page, "timezone").getByRole("button", { name: "Take out" }).or(field(page, "timezone").locator(".reset")).first().click();
     await page.waitForFunction(() => document.querySelector('.field[data-path="timezone"] .reset')?.hidden);
-    assert.equal(await values(page), TEXT.replace("groups: 2\n", "groups: 3\nmode: dledger\n"));
+    assert.equal(await readValues(page), TEXT.replace("groups: 2\n", "groups: 3\nmode: dledger\n"));
   },
 
-  "defaults are those of the mode": async (tools) => {
-    const page = await opened(tools);
-    await write(page, "# nothing\n");
+  "defaults depend on the mode": async (tools) => {
+    const page = await openForm(tools);
+    await setValues(page, "# nothing\n");
     const version = field(page, "version").getByRole("textbox");
-    const shows = (input, text) => waitFor(async () => (await input.getAttribute("placeholder")) === text, text);
-    await shows(version, "5.5.0");
+    const waitForPlaceholder = (input, text) => waitFor(async () => (await input.getAttribute("placeholder")) === text, text);
+    await waitForPlaceholder(version, "5.5.0");
     await field(page, "mode").getByRole("combobox").selectOption("standalone");
-    await shows(version, "5.5.0");
-    await section(page, "broker");
+    await waitForPlaceholder(version, "5.5.0");
+    await expandSection(page, "broker");
     const replicas = field(page, "broker.replicas").getByRole("spinbutton");
-    await shows(replicas, "1");
+    await waitForPlaceholder(replicas, "1");
     await field(page, "mode").getByRole("combobox").selectOption("dledger");
-    await shows(version, "4.9.7");
-    await shows(replicas, "3");
+    await waitForPlaceholder(version, "4.9.7");
+    await waitForPlaceholder(replicas, "3");
   },
 
   "lists, rows and mappings": async (tools) => {
-    const page = await opened(tools);
+    const page = await openForm(tools);
     await field(page, "nodes").getByRole("button", { name: "Add: nodes" }).click();
     await field(page, "nodes[1].name").getByRole("textbox").fill("b");
-    await has(page, "\n- name: b\n");
+    await waitForLines(page, "\n- name: b\n");
     await field(page, "nodes[1].address").getByRole("textbox").fill("10.0.0.2");
-    await has(page, "\n- name: b\n  address: \"10.0.0.2\"\n");
+    await waitForLines(page, "\n- name: b\n  address: \"10.0.0.2\"\n");
     await page.getByRole("group", { name: "nodes[0]" }).getByRole("button", { name: "Remove: nodes[0]" }).click();
-    await has(page, "nodes:\n- name: b\n  address: \"10.0.0.2\"\n");
-    await section(page, "broker");
+    await waitForLines(page, "nodes:\n- name: b\n  address: \"10.0.0.2\"\n");
+    await expandSection(page, "broker");
     const overrides = field(page, "broker.groupOverrides");
     await overrides.getByPlaceholder("key").fill("1");
     await overrides.getByRole("button", { name: "Add: groupOverrides" }).click();
     await page.getByRole("group", { name: "groupOverrides.1" }).locator('.field[data-path$="brokerName"] input').fill("old-broker");
-    await has(page, "brokerName: old-broker");
-    await fresh(page);
+    await waitForLines(page, "brokerName: old-broker");
+    await waitForResult(page);
   },
 
-  "an account with a rule": async (tools) => {
-    const page = await opened(tools);
-    await write(page, "# my cluster\nversion: 4.9.7 # pinned\n");
-    await section(page, "acl");
+  "an ACL user with a rule": async (tools) => {
+    const page = await openForm(tools);
+    await setValues(page, "# my cluster\nversion: 4.9.7 # pinned\n");
+    await expandSection(page, "acl");
     await field(page, "acl.users").getByRole("button", { name: "Add: users" }).click();
     await field(page, "acl.users[0].name").getByRole("textbox").fill("orders");
     await field(page, "acl.users[0].secret").getByRole("textbox").fill("orders-account");
     await field(page, "acl.users[0].rules").getByRole("button", { name: "Add: rules" }).click();
     await field(page, "acl.users[0].rules[0].topic").getByRole("textbox").fill("orders");
     await field(page, "acl.users[0].rules[0].allow").getByRole("combobox").selectOption("pub");
-    await has(page, "\nacl:\n  users:\n  - name: orders\n    secret: orders-account\n    rules:\n    - topic: orders\n      allow: pub\n");
+    await waitForLines(page, "\nacl:\n  users:\n  - name: orders\n    secret: orders-account\n    rules:\n    - topic: orders\n      allow: pub\n");
   },
 
-  "keys of broker.conf are those of the version": async (tools) => {
-    const page = await opened(tools);
-    await section(page, "broker");
+  "suggested broker.conf keys depend on the version": async (tools) => {
+    const page = await openForm(tools);
+    await expandSection(page, "broker");
     const config = field(page, "broker.config");
-    const offered = async () => {
+    const suggestedKeys = async () => {
       await page.getByRole("searchbox").first().focus();
       const key = config.getByPlaceholder("key");
       await key.focus();
       await page.waitForFunction((id) => (document.getElementById(id)?.children.length ?? 0) > 50, await key.getAttribute("list"));
       return config.locator("datalist option").evaluateAll((options) => options.map((option) => option.value));
     };
-    const old = await offered();
+    const old = await suggestedKeys();
     assert.ok(old.includes("fileReservedTime") && !old.includes("brokerName"), "keys that rmq derives are not offered");
     await config.getByPlaceholder("key").fill("fileReservedTime");
     await config.getByPlaceholder("value").fill("96");
     await config.getByRole("button", { name: "Add: config" }).click();
-    await has(page, "\n  config:\n    fileReservedTime: 96\n");
+    await waitForLines(page, "\n  config:\n    fileReservedTime: 96\n");
     await field(page, "version").getByRole("textbox").fill("5.3.3");
-    await waitFor(async () => (await offered()).some((key) => !old.includes(key)), "a key of 5.3.3 that 4.9.7 has not");
+    await waitFor(async () => (await suggestedKeys()).some((key) => !old.includes(key)), "a key of 5.3.3 that 4.9.7 has not");
   },
 
-  "a finding stands at its field, and a field is found by a word of its help": async (tools) => {
-    const page = await opened(tools);
-    await section(page, "broker");
+  "a finding is shown at its field, and search matches help text": async (tools) => {
+    const page = await openForm(tools);
+    await expandSection(page, "broker");
     await field(page, "broker.replicas").getByRole("spinbutton").fill("2");
     await field(page, "broker.replicas").locator(".error").filter({ hasText: /member/ }).waitFor();
     assert.equal(await field(page, "broker.replicas").getByRole("spinbutton").getAttribute("aria-invalid"), "true");

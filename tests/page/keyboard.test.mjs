@@ -1,9 +1,9 @@
-// A user without a mouse, and one who hears the page.
+// Keyboard navigation and screen reader support.
 import assert from "node:assert/strict";
-import { fresh, tab, values } from "./user.mjs";
+import { waitForResult, openTab, readValues } from "./user.mjs";
 
-/** Returns what has the focus, in words. */
-function focused(page) {
+/** Returns the role and label of the focused element. */
+function describeFocus(page) {
   return page.evaluate(() => {
     const element = document.activeElement;
     if (element === null || element === document.body) return "";
@@ -13,79 +13,79 @@ function focused(page) {
   });
 }
 
-/** Presses a key until the focus is where it should be. */
-async function until(page, key, wanted, most = 400) {
-  for (let presses = 0; presses < most; presses += 1) {
-    if (wanted.test(await focused(page))) return;
+/** Presses `key` until the description of the focused element matches `pattern`. */
+async function pressUntilFocused(page, key, pattern, maxPresses = 400) {
+  for (let presses = 0; presses < maxPresses; presses += 1) {
+    if (pattern.test(await describeFocus(page))) return;
     await page.keyboard.press(key);
   }
-  assert.fail(`${key} does not lead to ${wanted}`);
+  assert.fail(`${key} does not lead to ${pattern}`);
 }
 
 export const tests = {
-  "from the questions to a finding and the page of its rule": async ({ serve, open }) => {
+  "from the wizard to a finding and its rule documentation": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await fresh(page);
-    await until(page, "Tab", /button Start from questions/);
+    await waitForResult(page);
+    await pressUntilFocused(page, "Tab", /button Start from questions/);
     await page.keyboard.press("Enter");
-    await until(page, "Tab", /input Only clients in the same/);
+    await pressUntilFocused(page, "Tab", /input Only clients in the same/);
     await page.keyboard.press("ArrowDown");
-    await until(page, "Tab", /button Show me the cluster/);
+    await pressUntilFocused(page, "Tab", /button Show me the cluster/);
     await page.keyboard.press("Enter");
-    await fresh(page);
-    assert.match(await focused(page), /^section Result/, "the focus is lost with the questions");
+    await waitForResult(page);
+    assert.match(await describeFocus(page), /^section Result/, "the focus is lost with the questions");
 
-    // The editor takes what is typed, and lets go.
-    await until(page, "Shift+Tab", /textbox Values as YAML/);
+    // The editor accepts input and does not trap the focus.
+    await pressUntilFocused(page, "Shift+Tab", /textbox Values as YAML/);
     await page.keyboard.press("Control+Home");
     await page.keyboard.type("namesrv: {replicas: 1}\n");
-    assert.match(await values(page), /^namesrv: \{replicas: 1\}\n/);
+    assert.match(await readValues(page), /^namesrv: \{replicas: 1\}\n/);
     await page.locator('[data-code="RMQ201"]').waitFor();
     await page.keyboard.press("Escape");
     await page.keyboard.press("Tab");
-    assert.doesNotMatch(await focused(page), /Values as YAML/, "the editor is a trap");
+    assert.doesNotMatch(await describeFocus(page), /Values as YAML/, "the editor is a trap");
 
-    await until(page, "Tab", /^tab Manifests/);
+    await pressUntilFocused(page, "Tab", /^tab Manifests/);
     for (const name of ["CoreDNS", "Map", "Connect", "Plan", "Install"]) {
       await page.keyboard.press("ArrowRight");
-      assert.match(await focused(page), new RegExp(`^tab ${name}`));
+      assert.match(await describeFocus(page), new RegExp(`^tab ${name}`));
     }
-    await fresh(page);
-    // The note stands under its line, behind the text in which it is.
-    await until(page, "Shift+Tab", /^button Why/);
+    await waitForResult(page);
+    // The note is inside the editor, so it follows the editor's text in the tab order.
+    await pressUntilFocused(page, "Shift+Tab", /^button Why/);
     await page.keyboard.press("Enter");
     const dialog = page.getByRole("dialog", { name: "About RMQ201" });
     await dialog.getByRole("heading", { name: /^RMQ201/ }).waitFor();
     await page.keyboard.press("Escape");
     await dialog.waitFor({ state: "detached" });
-    assert.match(await focused(page), /^button Why/, "the focus does not come back");
+    assert.match(await describeFocus(page), /^button Why/, "the focus does not come back");
   },
 
-  "the focus goes round every part and is caught by none": async ({ serve, open }) => {
+  "the focus cycles through every region without a trap": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await fresh(page);
+    await waitForResult(page);
     for (const mode of ["Cluster", "Your manifests"]) {
       await page.getByRole("button", { name: mode, exact: true }).click();
       for (const name of await page.getByRole("tab").evaluateAll((tabs) => tabs.map((tab) => tab.firstChild.textContent))) {
-        await tab(page, name);
+        await openTab(page, name);
         await page.getByRole("tab", { name, exact: true }).focus();
-        const seen = [];
-        // Out of the document and in again is a round.
-        for (let presses = 0; presses < 600 && seen.filter((one) => one.startsWith(`tab ${name}`)).length < 2; presses += 1) {
+        const visited = [];
+        // Tab out of the document and back in, until the focus has completed a full cycle.
+        for (let presses = 0; presses < 600 && visited.filter((description) => description.startsWith(`tab ${name}`)).length < 2; presses += 1) {
           await page.keyboard.press("Tab");
-          seen.push(await focused(page));
+          visited.push(await describeFocus(page));
         }
-        assert.ok(seen.filter((one) => one.startsWith(`tab ${name}`)).length === 2, `${mode}, ${name}: no way round after ${seen.length}: ${seen.slice(-5)}`);
-        for (const part of [/^(textbox Values as YAML|textbox The stream)/, /^tabpanel/, /^button Share/, /^button 中文/]) {
-          assert.ok(seen.some((one) => part.test(one)), `${mode}, ${name}: ${part} is not reached: ${[...new Set(seen)].join("; ")}`);
+        assert.ok(visited.filter((description) => description.startsWith(`tab ${name}`)).length === 2, `${mode}, ${name}: no way round after ${visited.length}: ${visited.slice(-5)}`);
+        for (const pattern of [/^(textbox Values as YAML|textbox The stream)/, /^tabpanel/, /^button Share/, /^button 中文/]) {
+          assert.ok(visited.some((description) => pattern.test(description)), `${mode}, ${name}: ${pattern} is not reached: ${[...new Set(visited)].join("; ")}`);
         }
       }
     }
   },
 
-  "findings are said once the typing pauses": async ({ serve, open }) => {
+  "findings are announced once typing pauses": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await fresh(page);
+    await waitForResult(page);
     await page.evaluate(() => {
       window.said = [];
       const live = document.querySelector('[aria-live="polite"]');
@@ -95,7 +95,7 @@ export const tests = {
     await page.keyboard.press("Control+End");
     await page.keyboard.type("\nbrokr: 1\n", { delay: 40 });
     await page.waitForFunction(() => window.said.some((text) => text.includes("1 error") && text.includes("brokr")));
-    const said = await page.evaluate(() => window.said);
-    assert.ok(said.length <= 2, `at nearly every key: ${said.join(" | ")}`);
+    const announcements = await page.evaluate(() => window.said);
+    assert.ok(announcements.length <= 2, `at nearly every key: ${announcements.join(" | ")}`);
   },
 };

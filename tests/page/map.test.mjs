@@ -1,10 +1,10 @@
-// The map of values: what it shows, and what happens on it when nodes die or are only examples.
+// The Map tab for values: the topology, simulated node failures, and the replacement of example nodes.
 import assert from "node:assert/strict";
-import { source } from "./source.mjs";
-import { answer, fresh, menu, NODES, paste, tab, values, waitFor } from "./user.mjs";
+import { importSource } from "./source.mjs";
+import { completeWizard, waitForResult, chooseFromMenu, NODES, paste, openTab, readValues, waitFor } from "./user.mjs";
 
 /** Runs in the browser: returns the elements of the panel that have the colour of an error. */
-function redParts(panel) {
+function redElements(panel) {
   const probe = panel.appendChild(document.createElement("span"));
   probe.className = "bad";
   const red = getComputedStyle(probe).color;
@@ -15,54 +15,54 @@ function redParts(panel) {
 }
 
 export const tests = {
-  "the map shows the cluster, what a loss costs, and leads on": async ({ serve, open, shot }) => {
+  "the map simulates node failures and links to other tabs": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await menu(page, '[data-example="by-address"]');
-    await tab(page, "Map");
-    await fresh(page);
-    const picture = page.locator(".map");
-    const gone = () => picture.locator(".gone").evaluateAll((all) => all.map((one) => one.dataset.pod ?? one.dataset.node));
+    await chooseFromMenu(page, '[data-example="by-address"]');
+    await openTab(page, "Map");
+    await waitForResult(page);
+    const map = page.locator(".map");
+    const failedItems = () => map.locator(".gone").evaluateAll((all) => all.map((item) => item.dataset.pod ?? item.dataset.node));
     await page.locator(".outcome").getByText("producers resume within 20 s, and no acknowledged message is lost").waitFor();
-    // A node is taken away on the map, and the link has it.
-    await picture.getByRole("button", { name: /^node2/ }).click();
+    // Clicking a node simulates its failure, and the share link preserves that.
+    await map.getByRole("button", { name: /^node2/ }).click();
     await page.locator(".outcome").getByText("If node2 fails").waitFor();
-    assert.deepEqual((await gone()).sort(), ["node2", "rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"]);
+    assert.deepEqual((await failedItems()).sort(), ["node2", "rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"]);
     await shot(page, "map-without-node2");
     await page.getByRole("button", { name: "Share" }).click();
     await page.waitForFunction(() => location.hash.startsWith("#s="));
     const other = await open(page.url());
     await other.page.locator(".outcome").getByText("If node2 fails").waitFor();
-    // A second one may be one too many, and can be given back. Firefox presses no buttons behind another window.
+    // A second failure causes an outage and can be undone. Firefox ignores key presses in a background window.
     await page.bringToFront();
     await page.locator('.loss [data-value="node3"]').press("Enter");
     await page.locator(".outcome").getByText("If node2 and node3 fail: producers cannot send").waitFor();
     await page.keyboard.press("Enter");
     await page.locator(".outcome").getByText("If node2 fails:").waitFor();
     await page.keyboard.press("Enter");
-    // What is off stands above the map, clients there say that nothing is sent, and one click brings all back.
+    // The banner lists the failed nodes, every client is marked as failing, and one click resets the simulation.
     await page.locator(".off.outage").getByText("2 are off: node2, node3.").waitFor();
-    assert.equal(await picture.locator("[data-from].bad").count(), 4);
-    assert.equal(await picture.locator(".won").count(), 0);
+    assert.equal(await map.locator("[data-from].bad").count(), 4);
+    assert.equal(await map.locator(".won").count(), 0);
     await shot(page, "map-without-two");
     await page.getByRole("button", { name: "Switch all on again" }).click();
     await page.locator(".off").waitFor({ state: "hidden" });
-    assert.deepEqual(await gone(), []);
-    // Its parts lead to what they stand for.
-    await picture.getByRole("button", { name: /^Outside Kubernetes/ }).press("Enter");
+    assert.deepEqual(await failedItems(), []);
+    // Clicking a map item opens the related tab.
+    await map.getByRole("button", { name: /^Outside Kubernetes/ }).press("Enter");
     await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
-    await tab(page, "Map");
-    await picture.getByRole("button", { name: /^broker-1/ }).click();
+    await openTab(page, "Map");
+    await map.getByRole("button", { name: /^broker-1/ }).click();
     await page.getByRole("textbox", { name: "Manifest of StatefulSet/rocketmq-broker" }).waitFor();
   },
 
-  "when a node dies, the master moves and nothing is red": async ({ serve, open, shot }) => {
+  "when a node fails, the master moves and nothing is red": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await menu(page, '[data-example="minimal"]');
-    await tab(page, "Map");
-    await fresh(page);
+    await chooseFromMenu(page, '[data-example="minimal"]');
+    await openTab(page, "Map");
+    await waitForResult(page);
     const node = page.locator(".map").getByRole("button", { name: /^node 2/ });
     await page.getByText("Select a node to see what happens").waitFor();
-    // The moment of the change is short, so what moves is noted as it begins.
+    // The animations are short, so record them as they start.
     await page.locator(".map").evaluate(({ shadowRoot }) => {
       new MutationObserver(() => (window.moved ??= shadowRoot.getAnimations().map(({ effect }) => effect.target.getAttribute("class")))).observe(shadowRoot, { childList: true });
     });
@@ -71,44 +71,44 @@ export const tests = {
     await page.locator(".map [data-from=same-namespace]").getByText("goes on after 6 s, at most 20").waitFor();
     assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "was master"]);
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);
-    assert.deepEqual(await page.locator("#panel").evaluate(redParts), []);
+    assert.deepEqual(await page.locator("#panel").evaluate(redElements), []);
     await shot(page, "map-without-any");
   },
 
-  "example addresses wait for those of the reader": async ({ serve, open, shot }) => {
+  "example nodes must be replaced with the user's nodes": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await answer(page, ["Also external clients, through node ports"]);
+    await completeWizard(page, ["Also external clients, through node ports"]);
     for (const name of ["Install", "Connect", "Map"]) {
-      await tab(page, name);
-      await fresh(page);
+      await openTab(page, name);
+      await waitForResult(page);
       assert.ok(await page.locator(".todo").isVisible(), name);
       assert.equal(await page.locator(".good, .verdict.works").count(), 0, name);
     }
     await shot(page, "map-examples");
-    const [field, accept, said] = [page.getByLabel(/^The nodes in the values/), page.getByRole("button", { name: "These are my nodes" }), page.locator(".selection")];
+    const [field, accept, status] = [page.getByLabel(/^The nodes in the values/), page.getByRole("button", { name: "These are my nodes" }), page.locator(".selection")];
     await accept.click();
-    await said.getByText("No nodes found").waitFor();
+    await status.getByText("No nodes found").waitFor();
     await field.fill(NODES.replace(/^work3.*\n/m, ""));
     await accept.click();
-    await said.getByText("the values need 3, and the list has 2").waitFor();
+    await status.getByText("the values need 3, and the list has 2").waitFor();
     await page.locator(".counts").getByText("The nodes are still examples").waitFor();
     await page.getByLabel("Run brokers on control plane nodes too").check();
-    await said.getByText("Control plane nodes in use: head.").waitFor();
+    await status.getByText("Control plane nodes in use: head.").waitFor();
     await page.getByLabel("Run brokers on control plane nodes too").uncheck();
     await field.fill(NODES);
     await accept.click();
     await page.locator(".map [data-node=work1]").getByText("10.0.0.1").waitFor();
-    await fresh(page);
-    assert.deepEqual(await said.locator("p:visible").allTextContents(), ["Selected: work1, work2, work3.", "Left out: old (not Ready).", "Left out: head (control plane)."]);
-    assert.match(await values(page), /- name: work1\n *address: "?10\.0\.0\.1"?\n/);
+    await waitForResult(page);
+    assert.deepEqual(await status.locator("p:visible").allTextContents(), ["Selected: work1, work2, work3.", "Left out: old (not Ready).", "Left out: head (control plane)."]);
+    assert.match(await readValues(page), /- name: work1\n *address: "?10\.0\.0\.1"?\n/);
     assert.ok((await page.locator(".map [data-from].good").count()) > 0);
     assert.equal(await field.isVisible(), false);
-    assert.doesNotMatch(await values(page), /name: (head|old)|192\.168/);
+    assert.doesNotMatch(await readValues(page), /name: (head|old)|192\.168/);
 
     // The address of the proxies is an example too, and real nodes can be named like the examples.
-    await menu(page, '[data-example="proxies"]');
+    await chooseFromMenu(page, '[data-example="proxies"]');
     await accept.click();
-    await waitFor(async () => /address: "?10\.0\.0\.1/.test(await values(page)), "the address of the proxies");
+    await waitFor(async () => /address: "?10\.0\.0\.1/.test(await readValues(page)), "the address of the proxies");
     await paste(page, "Values as YAML", "mode: standalone\nnodes:\n- name: node1\nbroker: {persistence: {type: local}}\n");
     await field.fill("node1   Ready   <none>   9d   v1.34.1\n");
     await accept.click();
@@ -116,7 +116,7 @@ export const tests = {
   },
 
   "every pasted node is selected, or left out with a reason": async () => {
-    const { select } = await source("nodes/selection.ts");
+    const { select } = await importSource("nodes/selection.ts");
     const text = `$ kubectl get nodes -o wide
 NAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE
 rke Ready controlplane,etcd,worker 9d v1 10.0.0.1 <none> Debian
@@ -128,14 +128,14 @@ win Ready <none> 9d v1 10.0.0.5 <none> Windows Server 2022\r
 a Ready worker 9d v1 10.0.0.6 <none> Debian
 a Ready worker 9d v1 10.0.0.6 <none> Debian
 b Ready <none> 9d v1 10.0.0.7 <none> Debian`;
-    const shown = (wanted) => {
-      const { used, leftOut } = select(text, { needsAddress: true, allowsControlPlane: false, ...wanted });
+    const summarize = (requirements) => {
+      const { used, leftOut } = select(text, { needsAddress: true, allowsControlPlane: false, ...requirements });
       return [used.map(({ name }) => name).join(" "), leftOut.map(({ name, reason }) => `${name}:${reason}`).join(" ")];
     };
     const unusable = "drained:cordoned lost:notReady six:noAddress win:windows";
-    assert.deepEqual(shown({ count: 1 }), ["a", `rke:controlPlane k3s:controlPlane ${unusable} b:surplus`]);
-    assert.deepEqual(shown({ count: 3 }), ["a b", `rke:controlPlane k3s:controlPlane ${unusable}`]);
-    assert.deepEqual(shown({ count: 3, allowsControlPlane: true }), ["a b rke", `k3s:surplus ${unusable}`]);
-    assert.equal(shown({ count: 3, needsAddress: false })[0], "six a b");
+    assert.deepEqual(summarize({ count: 1 }), ["a", `rke:controlPlane k3s:controlPlane ${unusable} b:surplus`]);
+    assert.deepEqual(summarize({ count: 3 }), ["a b", `rke:controlPlane k3s:controlPlane ${unusable}`]);
+    assert.deepEqual(summarize({ count: 3, allowsControlPlane: true }), ["a b rke", `k3s:surplus ${unusable}`]);
+    assert.equal(summarize({ count: 3, needsAddress: false })[0], "six a b");
   },
 };

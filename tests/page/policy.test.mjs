@@ -1,18 +1,18 @@
-// The Content-Security-Policy: the exact text, what it forbids, and what happens without a part that the page needs.
+// The Content-Security-Policy: its exact text, what it blocks, and the error shown without 'wasm-unsafe-eval'.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { fresh } from "./user.mjs";
+import { waitForResult } from "./user.mjs";
 
-const SITE =
+const SITE_POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; worker-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
-const FILE =
+const SINGLE_FILE_POLICY =
   /^default-src 'none'; script-src 'sha256-[\w+/]{43}=' 'wasm-unsafe-eval'; style-src 'sha256-[\w+/]{43}='; worker-src blob:; img-src data:; base-uri 'none'; form-action 'none'$/;
 
 const policyOf = (page) => page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute("content");
 
-/** Tries what an attacker would, and returns what the browser let through. */
+/** Attempts several injections, and returns those that the browser allowed. */
 function attack(page) {
   return page.evaluate(async () => {
     const passed = [];
@@ -29,13 +29,13 @@ function attack(page) {
     document.body.append(element);
     if (element.style.width === "7px") passed.push("style attribute");
     await fetch("https://example.com/").then(() => passed.push("fetch"), () => undefined);
-    // What the protocol of the tests runs may evaluate text; what the page runs later may not.
+    // Code run by the debugging protocol may use eval despite the CSP, so attempt it from a timer.
     await new Promise((done) => {
       setTimeout(() => {
         try {
           new Function("window.ran.push('eval')")();
         } catch {
-          // As it must be.
+          // Expected: the CSP blocks eval.
         }
         done();
       });
@@ -45,20 +45,20 @@ function attack(page) {
 }
 
 export const tests = {
-  "the site has exactly this policy, and it holds": async ({ serve, open }) => {
-    const one = await open((await serve()).url);
-    one.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
-    await fresh(one.page);
-    assert.equal(await policyOf(one.page), SITE);
-    assert.deepEqual(await attack(one.page), []);
+  "the site has exactly this policy, and it is enforced": async ({ serve, open }) => {
+    const session = await open((await serve()).url);
+    session.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
+    await waitForResult(session.page);
+    assert.equal(await policyOf(session.page), SITE_POLICY);
+    assert.deepEqual(await attack(session.page), []);
   },
 
-  "the one file has its own, and it holds": async ({ file, open }) => {
-    const one = await open(pathToFileURL(file).href);
-    one.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
-    await fresh(one.page);
-    assert.match(await policyOf(one.page), FILE);
-    assert.deepEqual(await attack(one.page), []);
+  "the single-file build has its own policy, and it is enforced": async ({ file, open }) => {
+    const session = await open(pathToFileURL(file).href);
+    session.expected = [/Content Security Policy/, /request to https:\/\/example.com/];
+    await waitForResult(session.page);
+    assert.match(await policyOf(session.page), SINGLE_FILE_POLICY);
+    assert.deepEqual(await attack(session.page), []);
   },
 
   "without a policy the same attack gets through": async ({ serve, open, site }) => {
@@ -66,30 +66,30 @@ export const tests = {
       if (path !== "/") return null;
       return { status: 200, body: readFileSync(join(site, "index.html"), "utf8").replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, "") };
     });
-    const one = await open(server.url);
-    one.expected = [/./];
-    const passed = await attack(one.page);
-    for (const way of ["inline script", "inline style", "style attribute", "eval"]) assert.ok(passed.includes(way), `${passed}`);
+    const session = await open(server.url);
+    session.expected = [/./];
+    const passed = await attack(session.page);
+    for (const vector of ["inline script", "inline style", "style attribute", "eval"]) assert.ok(passed.includes(vector), `${passed}`);
   },
 
-  "the site without 'wasm-unsafe-eval' says what forbids it to work": async ({ serve, open, shot }) => {
-    // A worker has the policy of its own response: a server sends the same one with every file.
-    const server = await serve(undefined, () => null, { "content-security-policy": SITE.replace(" 'wasm-unsafe-eval'", "") });
-    const one = await open(server.url);
-    one.expected = [/Content Security Policy/i, /wasm/i];
-    await one.page.getByText("must allow 'wasm-unsafe-eval'").waitFor();
-    await shot(one.page, "policy");
+  "the site reports a missing 'wasm-unsafe-eval'": async ({ serve, open, shot }) => {
+    // A worker uses the CSP of its own response, so send the header with every file, as a server would.
+    const server = await serve(undefined, () => null, { "content-security-policy": SITE_POLICY.replace(" 'wasm-unsafe-eval'", "") });
+    const session = await open(server.url);
+    session.expected = [/Content Security Policy/i, /wasm/i];
+    await session.page.getByText("must allow 'wasm-unsafe-eval'").waitFor();
+    await shot(session.page, "policy");
   },
 
   "the site works under the same policy as a header": async ({ serve, open }) => {
-    const server = await serve(undefined, () => null, { "content-security-policy": SITE });
-    await fresh((await open(server.url)).page);
+    const server = await serve(undefined, () => null, { "content-security-policy": SITE_POLICY });
+    await waitForResult((await open(server.url)).page);
   },
 
-  "the one file without 'wasm-unsafe-eval' says what forbids it to work": async ({ serve, open, file }) => {
+  "the single-file build reports a missing 'wasm-unsafe-eval'": async ({ serve, open, file }) => {
     const body = readFileSync(file, "utf8").replace(" 'wasm-unsafe-eval'", "");
-    const one = await open((await serve(undefined, (path) => (path === "/" ? { status: 200, body } : null))).url);
-    one.expected = [/Content Security Policy/i, /wasm/i];
-    await one.page.getByText("must allow 'wasm-unsafe-eval'").waitFor();
+    const session = await open((await serve(undefined, (path) => (path === "/" ? { status: 200, body } : null))).url);
+    session.expected = [/Content Security Policy/i, /wasm/i];
+    await session.page.getByText("must allow 'wasm-unsafe-eval'").waitFor();
   },
 };

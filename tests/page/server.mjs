@@ -1,4 +1,4 @@
-// A static server on loopback, which can be told to break single files.
+// A static file server on loopback. Tests can replace or delay individual responses.
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
@@ -10,17 +10,17 @@ const TYPES = {
   ".wasm": "application/wasm",
 };
 
-/** Serves a folder; `answers` gives for a request what is answered in place of the file, or nothing, and may take its time. */
-export async function serve(folder, answers = () => null, headers = {}) {
+/** Serves a directory. `override(path)` may be async, and returns a replacement response, or null to serve the file. */
+export async function serve(directory, override = () => null, headers = {}) {
   const requests = [];
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://localhost");
     requests.push(pathname);
-    const other = await answers(pathname);
+    const replacement = await override(pathname);
     try {
       const name = normalize(pathname === "/" ? "/index.html" : decodeURIComponent(pathname));
-      const body = other?.body ?? (await readFile(join(folder, name)));
-      response.writeHead(other?.status ?? 200, { "content-type": TYPES[extname(name)] ?? "text/plain", "cache-control": "no-store", ...headers });
+      const body = replacement?.body ?? (await readFile(join(directory, name)));
+      response.writeHead(replacement?.status ?? 200, { "content-type": TYPES[extname(name)] ?? "text/plain", "cache-control": "no-store", ...headers });
       response.end(body);
     } catch {
       response.writeHead(404, { "content-type": "text/plain" });

@@ -1,10 +1,10 @@
-// Imports modules of the page that need no browser, straight from their TypeScript.
+// Imports TypeScript modules of the web UI that do not need a browser.
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ROOT } from "./browser.mjs";
 
-export async function source(path) {
+export async function importSource(path) {
   const vite = createRequire(join(ROOT, "www/package.json")).resolve("vite");
   const { runnerImport } = await import(pathToFileURL(vite).href);
   return (await runnerImport(join(ROOT, "www/src", path))).module;

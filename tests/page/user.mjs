@@ -1,57 +1,57 @@
-// What a user does on the page, and what a user sees.
+// Helpers that perform user actions on the web UI and read what it shows.
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-export const TELEPHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
+export const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 export const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
 
-/** What `kubectl get nodes -o wide` prints of a control plane, a node that is down, and three that work. */
+/** Output of `kubectl get nodes -o wide`: a control plane node, a NotReady node and three Ready workers. */
 export const NODES = `NAME    STATUS     ROLES           AGE   VERSION   INTERNAL-IP   EXTERNAL-IP   OS-IMAGE
 head    Ready      control-plane   9d    v1.34.1   10.0.0.10     <none>        Debian
 old     NotReady   <none>          9d    v1.34.1   10.0.0.9      <none>        Debian
 ${[1, 2, 3].map((number) => `work${number}   Ready      <none>          9d    v1.34.1   10.0.0.${number}      <none>        Debian\n`).join("")}`;
 
-/** Waits until what the panel shows belongs to the text as it is. */
-export async function fresh(page) {
+/** Waits until the result panel is up to date with the input. */
+export async function waitForResult(page) {
   await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 20_000 });
 }
 
-/** Opens the questions, selects these answers, and submits them. */
-export async function answer(page, answers = []) {
+/** Opens the wizard, selects these answers, and submits them. */
+export async function completeWizard(page, answers = []) {
   await page.getByRole("button", { name: /^(Start from questions|从问答开始)$/ }).click();
   for (const label of answers) await page.getByLabel(label, { exact: true }).check();
   await page.getByRole("button", { name: /Show me the cluster|生成集群配置/ }).click();
-  await fresh(page);
+  await waitForResult(page);
 }
 
-/** Returns the whole text of an editor: it draws only the lines that can be seen. */
-export function textOf(page, label) {
+/** Returns an editor's full text from CodeMirror's state, because the DOM holds only the visible lines. */
+export function editorText(page, label) {
   return page.getByRole("textbox", { name: label, exact: true }).evaluate((element) => element.cmTile?.view?.state.doc.toString() ?? element.cmView?.view?.state.doc.toString() ?? null);
 }
 
 /** Shows the values as a form or as YAML. */
-export async function view(page, name) {
+export async function selectView(page, name) {
   await page.getByRole("group", { name: "View" }).getByRole("button", { name, exact: true }).click();
 }
 
-/** Returns the values, whichever way they are shown. */
-export async function values(page) {
+/** Returns the values as YAML, even if the form view is selected. */
+export async function readValues(page) {
   const isForm = (await page.locator(".form").count()) > 0;
-  if (isForm) await view(page, "YAML");
-  const text = await textOf(page, "Values as YAML");
-  if (isForm) await view(page, "Form");
+  if (isForm) await selectView(page, "YAML");
+  const text = await editorText(page, "Values as YAML");
+  if (isForm) await selectView(page, "Form");
   assert.notEqual(text, null, "the text of the editor cannot be read");
   return text;
 }
 
-/** Chooses something from the menu of the file. */
-export async function menu(page, item) {
+/** Clicks an item in the values.yaml menu. */
+export async function chooseFromMenu(page, item) {
   await page.locator(".menu summary").click();
   await page.locator(".menu").locator(item).click();
 }
 
-/** Puts a text in place of the one in an editor, as a paste does. */
+/** Replaces an editor's text by selecting all and pasting. */
 export async function paste(page, label, text) {
   const editor = page.getByRole("textbox", { name: label, exact: true });
   await editor.focus();
@@ -60,52 +60,52 @@ export async function paste(page, label, text) {
 }
 
 /** Pastes a text into the box below the values. */
-export function bring(page, text) {
+export function pasteIntoBox(page, text) {
   return pasteInto(page.locator(".box textarea"), text);
 }
 
-async function pasteInto(place, text) {
-  await place.evaluate((element, text) => {
+async function pasteInto(target, text) {
+  await target.evaluate((element, text) => {
     const data = new DataTransfer();
     data.setData("text/plain", text);
-    // Firefox leaves `clipboardData` empty in an event that a program makes.
+    // Firefox leaves `clipboardData` empty in synthetic events.
     const event = new ClipboardEvent("paste", { bubbles: true, cancelable: true });
     element.dispatchEvent(Object.defineProperty(event, "clipboardData", { value: data }));
   }, text);
 }
 
-/** Returns the link that the page has copied, as soon as it says so. */
+/** Waits for the copy confirmation, and returns the link on the clipboard. */
 export async function copiedLink(page) {
   await page.locator(".said:not(:empty)").waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-export async function tab(page, name) {
+export async function openTab(page, name) {
   await page.getByRole("tab", { name, exact: true }).click();
 }
 
-/** Returns what a download holds. */
-export async function downloaded(page, act) {
+/** Runs `trigger`, and returns the name and bytes of the download that it starts. */
+export async function captureDownload(page, trigger) {
   const { downloads } = page.context().browser();
-  if (downloads !== undefined) return saved(downloads, act);
-  const [download] = await Promise.all([page.waitForEvent("download"), act()]);
+  if (downloads !== undefined) return captureFirefoxDownload(downloads, trigger);
+  const [download] = await Promise.all([page.waitForEvent("download"), trigger()]);
   const chunks = [];
   for await (const chunk of await download.createReadStream()) chunks.push(chunk);
   return { name: download.suggestedFilename(), bytes: Buffer.concat(chunks) };
 }
 
-/** The same in Firefox, which tells Playwright nothing of a download, and only leaves the file. */
-async function saved(folder, act) {
-  const names = () => (existsSync(folder) ? readdirSync(folder).filter((name) => !name.endsWith(".part")) : []);
-  await act();
-  await waitFor(() => names().some((name) => statSync(join(folder, name)).size > 0), "the download");
+/** Firefox does not report downloads to Playwright, so this polls the download directory. */
+async function captureFirefoxDownload(directory, trigger) {
+  const names = () => (existsSync(directory) ? readdirSync(directory).filter((name) => !name.endsWith(".part")) : []);
+  await trigger();
+  await waitFor(() => names().some((name) => statSync(join(directory, name)).size > 0), "the download");
   const [name] = names();
-  const bytes = readFileSync(join(folder, name));
-  rmSync(join(folder, name));
+  const bytes = readFileSync(join(directory, name));
+  rmSync(join(directory, name));
   return { name, bytes };
 }
 
-/** Looks again until something is so. */
+/** Polls until `check` returns true, and fails after about 5 s. */
 export async function waitFor(check, what) {
   for (let attempt = 0; attempt < 100; attempt += 1) {
     if (await check()) return;

@@ -1,7 +1,7 @@
-// Makes target/page/rmq-page.html: the page, its worker and its module in one file, for sites without internet.
+// Builds target/page/rmq-page.html: the web UI, its worker and the WebAssembly module in one file, for offline use.
 //
-// The script and the style stand in the file and are allowed by their hashes; the worker is made of a blob, and the
-// module, compressed, is unpacked by the page and handed to it.
+// The script and the stylesheet are inline, and the Content-Security-Policy allows them by hash. The worker is created
+// from a blob. The page decompresses the embedded module and passes it to the worker.
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -12,13 +12,13 @@ import { presets } from "./presets.mjs";
 const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
 const target = path("../../target/page");
 
-/** Returns the code of an entry as one classic script. */
+/** Bundles an entry point into a single classic (non-module) script. */
 async function bundle(entry, plugins = []) {
   const result = await build({
     configFile: false,
     root: path(".."),
     logLevel: "warn",
-    // One file asks for nothing later: it starts with the whole module.
+    // The single-file build cannot fetch anything later, so it starts with the full module.
     resolve: { alias: { "rmq-engine/start": `${target}/engine/whole`, "rmq-engine": `${target}/engine` } },
     define: { __ONE_FILE__: "true", "import.meta.url": "''" },
     plugins: [...plugins, presets()],
@@ -35,16 +35,16 @@ async function bundle(entry, plugins = []) {
   return code[0].code;
 }
 
-/** The files of the site, which one file does not ask for. */
-const withoutFiles = {
+/** Replaces the URLs of the .wasm files with empty strings: the single-file build never fetches them. */
+const stubWasmUrls = {
   name: "without-files",
   enforce: "pre",
   resolveId: (id) => (id.endsWith("rmq_web_bg.wasm?url") ? "\0no-file" : null),
   load: (id) => (id === "\0no-file" ? "export default ''" : null),
 };
 
-const script = inScript(await bundle("../src/main.ts", [withoutFiles]));
-const worker = inScript(await bundle("../src/engine/worker.ts", [withoutFiles]));
+const script = escapeInlineScript(await bundle("../src/main.ts", [stubWasmUrls]));
+const worker = escapeInlineScript(await bundle("../src/engine/worker.ts", [stubWasmUrls]));
 const style = readFileSync(path("../src/style/page.css"), "utf8");
 if (/<\/style/i.test(style)) throw new Error("the style would end its own element");
 const wasm = gzipSync(readFileSync(`${target}/engine/whole/rmq_web_bg.wasm`), { level: 9 }).toString("base64");
@@ -72,7 +72,7 @@ const html = readFileSync(path("../index.html"), "utf8")
 if (!html.includes('id="rmq-wasm"') || !html.includes("<style>")) throw new Error("index.html has another form than this script expects");
 writeFileSync(`${target}/rmq-page.html`, html);
 
-/** Keeps a script from ending its own element; in the places where this can stand, a string or a comment, it means the same. */
-function inScript(code) {
+/** Escapes sequences that would end an inline script. They occur only in strings and comments, where this is safe. */
+function escapeInlineScript(code) {
   return code.replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
 }

@@ -1,17 +1,17 @@
-// The names of the presets and their order: the table of examples in README.md, and its counterpart in Chinese.
+// Reads the names and the order of the presets from the tables of examples in README.md and README.zh-CN.md.
 import { readFileSync } from "node:fs";
 
 const ROW = /^\| \[examples\/(.+?)\.yaml\]\([^)]*\) \| (.+?) \|$/gmu;
 
-function rows(file) {
+function readExampleTable(file) {
   const text = readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
   return [...text.matchAll(ROW)].map(([, id, name]) => [id, name.charAt(0).toUpperCase() + name.slice(1).replaceAll("`", "")]);
 }
 
-/** Gives the page `virtual:presets`: for each example its file, its name in English, and its name in Chinese. */
+/** A Vite plugin that provides `virtual:presets`: the file stem, English name and Chinese name of each example. */
 export function presets() {
-  const chinese = new Map(rows("README.zh-CN.md"));
-  const names = rows("README.md").map(([id, name]) => [id, name, chinese.get(id) ?? name]);
+  const chinese = new Map(readExampleTable("README.zh-CN.md"));
+  const names = readExampleTable("README.md").map(([id, name]) => [id, name, chinese.get(id) ?? name]);
   return {
     name: "presets",
     resolveId: (id) => (id === "virtual:presets" ? "\0presets" : null),

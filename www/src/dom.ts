@@ -1,4 +1,4 @@
-/** Elements without markup: text is always text, so nothing that a user pastes can become code. */
+/** DOM helpers. Strings always become text nodes and are never parsed as HTML, so pasted input cannot inject code. */
 
 type Child = Node | string | null | undefined | false;
 type Listener<K extends keyof HTMLElementEventMap> = (event: HTMLElementEventMap[K]) => void;
@@ -9,7 +9,7 @@ interface Attributes {
   [name: string]: string | number | boolean | null | undefined | object;
 }
 
-/** Makes an element; an attribute that is true stands alone, one that is false or missing is left out. */
+/** Creates an element. `true` sets a boolean attribute; `false`, null and undefined omit the attribute. */
 export function h<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   attributes: Attributes = {},
@@ -35,31 +35,30 @@ function append(element: Element, children: Child[]): void {
   for (const child of children) if (child !== null && child !== undefined && child !== false) element.append(child);
 }
 
-/** Puts these children in place of those that are there. */
+/** Replaces the children of an element. */
 export function fill(element: Element, ...children: Child[]): void {
   element.replaceChildren();
   append(element, children);
 }
 
-/** Returns a text of the library as elements: names between backticks are code. */
+/** Converts a message to nodes, rendering text between backticks as `<code>`. */
 export function prose(text: string): (HTMLElement | string)[] {
-  return text.split("`").map((part, index) => (index % 2 === 1 ? h("code", {}, part) : part));
+  return text.split("`").map((segment, index) => (index % 2 === 1 ? h("code", {}, segment) : segment));
 }
 
-let count = 0;
+let lastId = 0;
 
-/** Returns an id that no other element of the page has. */
+/** Returns an element id that is unique within the page. */
 export function uniqueId(prefix: string): string {
-  count += 1;
-  return `${prefix}-${count}`;
+  lastId += 1;
+  return `${prefix}-${lastId}`;
 }
 
-/** Returns a button. */
-export function button(label: string, click: () => void, attributes: Attributes = {}): HTMLButtonElement {
-  return h("button", { type: "button", ...attributes, on: { click } }, label);
+export function button(label: string, onClick: () => void, attributes: Attributes = {}): HTMLButtonElement {
+  return h("button", { type: "button", ...attributes, on: { click: onClick } }, label);
 }
 
-/** The ways of the icons, 16 by 16. */
+/** SVG path data of the icons, on a 16 by 16 grid. */
 const ICONS = {
   brand: "M2 3h12v3H2zM2 8h8v3H2zM11 8h3v3h-3zM2 13h5v1H2z",
   share: "M8 10V2M5 5l3-3 3 3M3 8v6h10V8",
@@ -75,58 +74,58 @@ const ICONS = {
 
 export type Icon = keyof typeof ICONS;
 
-/** Returns an icon in the colour of the text around it; it says nothing that the text does not. */
+/** Creates a decorative icon in the current text colour. It is hidden from screen readers. */
 export function icon(name: Icon): SVGSVGElement {
-  const drawing = document.createElementNS("http://www.w3.org/2000/svg", "svg");
-  const way = document.createElementNS("http://www.w3.org/2000/svg", "path");
-  way.setAttribute("d", ICONS[name]);
+  const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
+  const path = document.createElementNS("http://www.w3.org/2000/svg", "path");
+  path.setAttribute("d", ICONS[name]);
   for (const [attribute, value] of [["viewBox", "0 0 16 16"], ["class", `icon ${name}`], ["aria-hidden", "true"]] as const) {
-    drawing.setAttribute(attribute, value);
+    svg.setAttribute(attribute, value);
   }
-  drawing.append(way);
-  return drawing;
+  svg.append(path);
+  return svg;
 }
 
-/** Returns a button that shows an icon, and has a name for whoever does not see it. */
-export function iconButton(label: string, name: Icon, click: () => void): HTMLButtonElement {
-  return h("button", { type: "button", class: "plain", "aria-label": label, title: label, on: { click } }, icon(name));
+/** Creates an icon-only button with an accessible label. */
+export function iconButton(label: string, name: Icon, onClick: () => void): HTMLButtonElement {
+  return h("button", { type: "button", class: "plain", "aria-label": label, title: label, on: { click: onClick } }, icon(name));
 }
 
-/** Returns buttons side by side of which one is pressed. */
+/** Creates a group of toggle buttons, of which one is pressed at a time. */
 export function toggle(
   label: string,
   options: readonly { value: string; label: string }[],
-  chosen: string,
-  change: (value: string) => void,
+  selected: string,
+  onChange: (value: string) => void,
 ): HTMLElement {
   const buttons = options.map((option) => {
     const press = () => {
-      for (const one of buttons) one.setAttribute("aria-pressed", String(one === made));
-      change(option.value);
+      for (const other of buttons) other.setAttribute("aria-pressed", String(other === element));
+      onChange(option.value);
     };
-    const made: HTMLButtonElement = button(option.label, press, { "aria-pressed": String(option.value === chosen), "data-value": option.value });
-    return made;
+    const element: HTMLButtonElement = button(option.label, press, { "aria-pressed": String(option.value === selected), "data-value": option.value });
+    return element;
   });
   return h("div", { class: "toggle", role: "group", "aria-label": label }, ...buttons);
 }
 
-/** Returns a labelled list of choices. */
+/** Creates a labelled `<select>`. */
 export function select(
   label: string,
   options: readonly { value: string; label: string }[],
-  chosen: string,
-  change: (value: string) => void,
+  selected: string,
+  onChange: (value: string) => void,
 ): HTMLElement {
   const id = uniqueId("select");
-  const list = h("select", { id, on: { change: () => change(list.value) } });
+  const list = h("select", { id, on: { change: () => onChange(list.value) } });
   list.append(...options.map((option) => h("option", { value: option.value }, option.label)));
-  list.value = chosen;
+  list.value = selected;
   return h("span", { class: "choice" }, h("label", { for: id }, label), list);
 }
 
-/** Returns a labelled box to tick. */
-export function checkbox(label: string, checked: boolean, change: (checked: boolean) => void): HTMLLabelElement {
-  const box = h("input", { type: "checkbox", on: { change: () => change(box.checked) } });
-  box.checked = checked;
-  return h("label", { class: "choice" }, box, h("span", {}, label));
+/** Creates a labelled checkbox. */
+export function checkbox(label: string, checked: boolean, onChange: (checked: boolean) => void): HTMLLabelElement {
+  const input = h("input", { type: "checkbox", on: { change: () => onChange(input.checked) } });
+  input.checked = checked;
+  return h("label", { class: "choice" }, input, h("span", {}, label));
 }

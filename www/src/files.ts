@@ -1,4 +1,4 @@
-/** Files for the user's disk, and the clipboard. */
+/** File downloads and clipboard access. */
 
 import { zipSync, strToU8 } from "fflate";
 
@@ -11,17 +11,17 @@ export function download(name: string, content: string | Uint8Array<ArrayBuffer>
   document.body.append(link);
   link.click();
   link.remove();
-  // The browser reads it after the click has ended.
+  // The browser reads the URL asynchronously, after the click returns.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
-/** Offers files as one archive; the same files give the same bytes. */
+/** Downloads files as a reproducible ZIP archive. */
 export function downloadZip(name: string, files: readonly { name: string; text: string }[]): void {
   const entries = Object.fromEntries(files.map((file) => [file.name, strToU8(file.text)]));
   download(name, zipSync(entries, { mtime: new Date(1980, 0, 1), level: 9 }) as Uint8Array<ArrayBuffer>, "application/zip");
 }
 
-/** Returns whether the browser allowed it. */
+/** Copies text to the clipboard. Returns false if the browser denied it. */
 export async function copy(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -31,7 +31,7 @@ export async function copy(text: string): Promise<boolean> {
   }
 }
 
-/** Pages from a disk have no clipboard; a selected field has. */
+/** Copies through a selected textarea, for pages where the Clipboard API is unavailable, such as file: URLs. */
 function copyBySelection(text: string): boolean {
   const field = document.createElement("textarea");
   field.value = text;
@@ -40,8 +40,8 @@ function copyBySelection(text: string): boolean {
   (document.querySelector("dialog[open]") ?? document.body).append(field);
   const active = document.activeElement;
   field.select();
-  const done = document.execCommand("copy");
+  const isCopied = document.execCommand("copy");
   field.remove();
   if (active instanceof HTMLElement) active.focus();
-  return done;
+  return isCopied;
 }

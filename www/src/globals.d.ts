@@ -1,7 +1,7 @@
-/** True in the build that is one HTML file. */
+/** True in the single-file build. */
 declare const __ONE_FILE__: boolean;
 
-/** For each example its file, its name in English, and its name in Chinese. */
+/** The file stem, English name and Chinese name of each example. */
 declare module "virtual:presets" {
   const names: readonly [string, string, string][];
   export default names;

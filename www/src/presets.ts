@@ -1,4 +1,4 @@
-/** The presets: the examples of the project, which are inputs of its tests too. */
+/** The presets are the files in examples/, which the project's tests also use. */
 
 import NAMES from "virtual:presets";
 import type { Language } from "./state/state";

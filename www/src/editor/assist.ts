@@ -1,4 +1,4 @@
-/** What the library knows about the place of the cursor: completion and help on hover. */
+/** Autocompletion and hover help for the values editor. */
 
 import { autocompletion, type Completion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
 import type { Extension } from "@codemirror/state";
@@ -18,9 +18,9 @@ export function assist(engine: Engine, language: () => Language): Extension {
 async function complete(engine: Engine, language: Language, context: CompletionContext): Promise<CompletionResult | null> {
   if (!context.explicit && context.matchBefore(/[\w.-]+$/) === null) return null;
   const request = { text: context.state.doc.toString(), offset: context.pos };
-  const found = await engine.ask("complete", request, "complete").catch(() => null);
-  if (found?.items === undefined || found.items.length === 0 || context.aborted) return null;
-  const options = found.items.map((item, index): Completion => {
+  const response = await engine.run("complete", request, "complete").catch(() => null);
+  if (response?.items === undefined || response.items.length === 0 || context.aborted) return null;
+  const options = response.items.map((item, index): Completion => {
     const info = language === "zh" ? item.docZh : item.doc;
     return {
       label: item.label,
@@ -30,18 +30,18 @@ async function complete(engine: Engine, language: Language, context: CompletionC
       ...(info === undefined || info === "" ? {} : { info: () => h("span", {}, ...prose(info)) }),
     };
   });
-  return { from: found.from ?? context.pos, to: found.to ?? context.pos, options, validFor: /^[\w.-]*$/ };
+  return { from: response.from ?? context.pos, to: response.to ?? context.pos, options, validFor: /^[\w.-]*$/ };
 }
 
 async function hover(engine: Engine, language: Language, view: EditorView, position: number): Promise<Tooltip | null> {
   const request = { text: view.state.doc.toString(), offset: position };
-  const found = (await engine.ask("hover", request, "hover").catch(() => null))?.hover ?? null;
-  if (found === null) return null;
-  return { pos: found.from, end: found.to, above: true, create: () => ({ dom: tooltip(found, language) }) };
+  const help = (await engine.run("hover", request, "hover").catch(() => null))?.hover ?? null;
+  if (help === null) return null;
+  return { pos: help.from, end: help.to, above: true, create: () => ({ dom: tooltip(help, language) }) };
 }
 
-function tooltip(found: Hover, language: Language): HTMLElement {
-  const facts = [found.type, found.default === undefined ? undefined : `= ${found.default}`].filter(Boolean).join("  ");
-  return h("div", { class: "cm-hover" }, h("strong", {}, found.title), facts === "" ? null : `  ${facts}`, "\n",
-    ...prose(language === "zh" && found.docZh !== "" ? found.docZh : found.doc));
+function tooltip(help: Hover, language: Language): HTMLElement {
+  const signature = [help.type, help.default === undefined ? undefined : `= ${help.default}`].filter(Boolean).join("  ");
+  return h("div", { class: "cm-hover" }, h("strong", {}, help.title), signature === "" ? null : `  ${signature}`, "\n",
+    ...prose(language === "zh" && help.docZh !== "" ? help.docZh : help.doc));
 }

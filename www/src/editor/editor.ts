@@ -1,4 +1,4 @@
-/** The editor of a text; its history is that of the form too, whose changes are changes of this text. */
+/** The YAML editor. The form edits the same text, so both share one undo history. */
 
 import { closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
@@ -8,13 +8,13 @@ import { lintKeymap, nextDiagnostic } from "@codemirror/lint";
 import { highlightSelectionMatches, search, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { drawSelection, dropCursor, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
-import type { Change, Finding } from "../engine/protocol";
+import type { TextChange, Finding } from "../engine/protocol";
 import { blocks } from "../notes/blocks";
-import { mark } from "../notes/marks";
+import { markFindings } from "../notes/marks";
 import { phrases } from "./phrases";
-import { place } from "./shadow";
+import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
-import { difference, MOST_COLOURED } from "./viewer";
+import { minimalChange, MAX_HIGHLIGHT_LENGTH } from "./viewer";
 
 export class Editor {
   readonly host: HTMLElement;
@@ -22,22 +22,22 @@ export class Editor {
   readonly #label = new Compartment();
   readonly #language = new Compartment();
   readonly #extensions: Extension;
-  #isColoured = true;
+  #isHighlighted = true;
 
-  constructor(text: string, changed: (text: string) => void, extra: Extension = []) {
-    const { host, root } = place("editor");
+  constructor(text: string, onChange: (text: string) => void, extra: Extension = []) {
+    const { host, root } = createShadowHost("editor");
     this.host = host;
     this.#extensions = [
       this.#label.of([]),
       this.#language.of(yaml()),
       extra,
-      basics(),
+      baseExtensions(),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged) changed(update.state.doc.toString());
+        if (update.docChanged) onChange(update.state.doc.toString());
       }),
     ];
-    this.#view = new EditorView({ root, parent: root, state: this.#fresh(text) });
-    this.#colour(text.length);
+    this.#view = new EditorView({ root, parent: root, state: this.#createState(text) });
+    this.#updateHighlighting(text.length);
   }
 
   get text(): string {
@@ -52,26 +52,26 @@ export class Editor {
     return redoDepth(this.#view.state) > 0;
   }
 
-  /** Names the editor for whoever does not see it. */
+  /** Sets the accessible name and description. */
   label(label: string, description: string): void {
     const attributes = { "aria-label": label, "aria-description": description, tabindex: "0" };
     this.#view.dispatch({ effects: this.#label.reconfigure([EditorView.contentAttributes.of(attributes), phrases()]) });
   }
 
-  /** Puts another text in place of this one; undo brings this one back. */
+  /** Replaces the text as one undoable step. */
   replace(text: string): void {
-    const changes = difference(this.text, text);
+    const changes = minimalChange(this.text, text);
     if (changes !== null) this.#view.dispatch({ changes, userEvent: "input.replace", scrollIntoView: false });
-    this.#colour(text.length);
+    this.#updateHighlighting(text.length);
   }
 
-  /** Begins anew: there is nothing to undo. */
+  /** Replaces the text and clears the undo history. */
   reset(text: string): void {
-    this.#view.setState(this.#fresh(text));
+    this.#view.setState(this.#createState(text));
   }
 
-  /** Makes the changes of the form. */
-  change(changes: readonly Change[]): void {
+  /** Applies edits from the form. */
+  change(changes: readonly TextChange[]): void {
     if (changes.length > 0) this.#view.dispatch({ changes: [...changes], userEvent: "input.form" });
   }
 
@@ -83,18 +83,18 @@ export class Editor {
     redo(this.#view);
   }
 
-  /** Shows findings at their lines; `make` returns the note of one. */
-  mark(findings: readonly Finding[], file: string, make: (finding: Finding) => HTMLElement): void {
-    mark(this.#view, findings, file, make);
+  /** Underlines the findings and shows a note below each affected line. */
+  mark(findings: readonly Finding[], file: string, renderNote: (finding: Finding) => HTMLElement): void {
+    markFindings(this.#view, findings, file, renderNote);
   }
 
-  /** Goes to the next finding. */
+  /** Moves the cursor to the next finding. */
   next(): void {
     nextDiagnostic(this.#view);
     this.#view.focus();
   }
 
-  /** Puts the cursor at a place and shows it. */
+  /** Selects a range and scrolls it into view. */
   reveal(from: number, to = from): void {
     const length = this.#view.state.doc.length;
     const selection = { anchor: Math.min(from, length), head: Math.min(to, length) };
@@ -102,30 +102,30 @@ export class Editor {
     this.#view.focus();
   }
 
-  #fresh(doc: string): EditorState {
+  #createState(doc: string): EditorState {
     return EditorState.create({ doc, extensions: this.#extensions });
   }
 
-  /** A very long text goes without colours, so that typing stays quick. */
-  #colour(length: number): void {
-    const isColoured = length <= MOST_COLOURED;
-    if (isColoured === this.#isColoured) return;
-    this.#isColoured = isColoured;
-    this.#view.dispatch({ effects: this.#language.reconfigure(isColoured ? yaml() : []) });
+  /** Disables syntax highlighting for very long texts, to keep typing responsive. */
+  #updateHighlighting(length: number): void {
+    const isHighlighted = length <= MAX_HIGHLIGHT_LENGTH;
+    if (isHighlighted === this.#isHighlighted) return;
+    this.#isHighlighted = isHighlighted;
+    this.#view.dispatch({ effects: this.#language.reconfigure(isHighlighted ? yaml() : []) });
   }
 }
 
-/** Offers a text that is pasted in place of the whole one to `take`, which returns true when it has taken it. */
-export function pastedOver(take: (text: string) => boolean): Extension {
+/** Calls `handle` when a paste would replace the whole document. If it returns true, the editor ignores the paste. */
+export function onPasteOverAll(handle: (text: string) => boolean): Extension {
   return EditorView.domEventHandlers({
     paste: (event, { state }) => {
       const { from, to } = state.selection.main;
-      return to - from === state.doc.length && take(event.clipboardData?.getData("text/plain") ?? "");
+      return to - from === state.doc.length && handle(event.clipboardData?.getData("text/plain") ?? "");
     },
   });
 }
 
-function basics(): Extension {
+function baseExtensions(): Extension {
   return [
     lineNumbers(),
     foldGutter(),

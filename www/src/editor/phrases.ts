@@ -1,4 +1,4 @@
-/** The words of the editors themselves, in the language of the page. */
+/** Translations of CodeMirror's built-in UI strings. */
 
 import { EditorState, type Extension } from "@codemirror/state";
 
@@ -35,7 +35,7 @@ const ZH: Record<string, string> = {
   "unfold": "展开",
 };
 
-/** Returns the words for the language that the page has now. */
+/** Returns the translations for the page's current language. */
 export function phrases(): Extension {
   return document.documentElement.lang === "zh" ? EditorState.phrases.of(ZH) : [];
 }

@@ -1,18 +1,18 @@
-/** A place for an editor, in a shadow root: there its styles are sheets of the root, and no inline style is needed. */
+/** Hosts an editor in a shadow root, where CodeMirror uses adopted stylesheets. The CSP forbids inline styles. */
 
 import { h } from "../dom";
-import { NOTES } from "../notes/sheet";
+import { NOTES_STYLESHEET } from "../notes/stylesheet";
 
-export interface Place {
+export interface ShadowHost {
   host: HTMLElement;
   root: ShadowRoot;
 }
 
-export function place(className: string): Place {
+export function createShadowHost(className: string): ShadowHost {
   const host = h("div", { class: className });
   const root = host.attachShadow({ mode: "open" });
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(":host { display: block; overflow: hidden; min-height: 0 } .cm-editor { height: 100% }");
-  root.adoptedStyleSheets = [sheet, NOTES];
+  root.adoptedStyleSheets = [sheet, NOTES_STYLESHEET];
   return { host, root };
 }

@@ -1,11 +1,11 @@
-/** The look of every editor, in the colours of the page: custom properties reach into the shadow root. */
+/** The editor theme. It uses the page's CSS custom properties, which shadow roots inherit. */
 
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
-const look = EditorView.theme({
+const editorTheme = EditorView.theme({
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--panel)", fontSize: "13px" },
   "&.cm-focused": { outline: "2px solid var(--blue)", outlineOffset: "-2px" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "20px" },
@@ -34,7 +34,7 @@ const look = EditorView.theme({
   ".cm-collapsedLines:before, .cm-collapsedLines:after": { content: "'⋯'" },
 });
 
-const colours = HighlightStyle.define([
+const highlightStyle = HighlightStyle.define([
   { tag: tags.comment, color: "var(--code-comment)" },
   { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: "var(--code-key)" },
   { tag: [tags.string, tags.special(tags.string)], color: "var(--code-text)" },
@@ -42,4 +42,4 @@ const colours = HighlightStyle.define([
   { tag: [tags.meta, tags.labelName, tags.typeName], color: "var(--code-meta)" },
 ]);
 
-export const theme: Extension = [look, syntaxHighlighting(colours)];
+export const theme: Extension = [editorTheme, syntaxHighlighting(highlightStyle)];

@@ -1,20 +1,20 @@
 /**
- * The page's side of the worker.
+ * The client of the web worker that runs the WebAssembly module.
  *
- * Requests of one lane supersede each other: one is with the worker, at most one waits, and what is overtaken is never
- * asked. A worker that traps, runs out of memory or does not come back is replaced, and whoever asked is told.
+ * Requests with the same key are coalesced: at most one runs and one is queued, and a newer request replaces the queued
+ * one. A worker that traps, runs out of memory or times out is restarted, and its current request is rejected.
  *
- * The page starts with a module that has the calls of its first minutes. The first call beyond them brings the whole
- * module, and until that is here the others are answered as before.
+ * The page starts with a small module that has only the calls needed first. Any other call triggers the download of
+ * the full module. The small module keeps serving its calls in the meantime.
  */
 
 import type { Call, FromWorker, Module, Request, Response, ToWorker } from "./protocol";
-import { makeWorker, moduleSource } from "./source";
+import { createWorker, moduleSource } from "./source";
 
-/** Why there is no answer. */
+/** The reason why a request got no response. */
 export class EngineError extends Error {
   constructor(
-    readonly reason: "unavailable" | "crashed" | "slow" | "refused" | "overtaken",
+    readonly reason: "unavailable" | "crashed" | "slow" | "rejected" | "superseded",
     message: string,
   ) {
     super(message);
@@ -26,26 +26,26 @@ export type Health = { state: "loading" | "ready" } | { state: "unavailable" | "
 interface Job {
   call: Call;
   request: string;
-  lane: string | null;
+  key: string | null;
   done: (response: string) => void;
   fail: (error: EngineError) => void;
 }
 
-/** After this long the worker is taken for lost. */
-const PATIENCE = 20_000;
+/** The worker is restarted if a call takes longer than this. */
+const TIMEOUT_MS = 20_000;
 
-/** Help that comes by itself while somebody types or points: nobody waits for it. */
-const UNASKED: readonly Call[] = ["complete", "hover"];
+/** Calls triggered by typing or hovering. They do not show the loading indicator. */
+const BACKGROUND_CALLS: readonly Call[] = ["complete", "hover"];
 
 export class Engine {
   #worker: Worker | null = null;
-  /** What the worker can answer by now. */
+  /** The calls that the loaded module exports. */
   #calls = new Set<string>();
-  #isWholeAsked = false;
+  #isFullModuleRequested = false;
   #queue: Job[] = [];
   #current: Job | null = null;
   #id = 0;
-  #watch: ReturnType<typeof setTimeout> | undefined;
+  #timeout: ReturnType<typeof setTimeout> | undefined;
   #listeners: ((health: Health) => void)[] = [];
   health: Health = { state: "loading" };
 
@@ -53,18 +53,18 @@ export class Engine {
     this.start();
   }
 
-  /** Asks the module; in a lane, a later request makes this one pointless. */
-  ask<C extends Call>(call: C, request: Request<C>, lane: string | null = null): Promise<Response<C>> {
+  /** Runs a call of the module. While it is queued, a later request with the same `key` supersedes it. */
+  run<C extends Call>(call: C, request: Request<C>, key: string | null = null): Promise<Response<C>> {
     return new Promise((resolve, reject) => {
       const { health } = this;
       if (health.state === "unavailable" || (health.state === "incomplete" && !this.#calls.has(call))) {
         reject(new EngineError("unavailable", health.why));
         return;
       }
-      this.#overtake(lane);
+      this.#supersede(key);
       const done = (response: string) => resolve(JSON.parse(response) as Response<C>);
-      this.#queue.push({ call, request: JSON.stringify(request), lane, done, fail: reject });
-      this.#next();
+      this.#queue.push({ call, request: JSON.stringify(request), key, done, fail: reject });
+      this.#dispatch();
     });
   }
 
@@ -72,21 +72,21 @@ export class Engine {
     this.#listeners.push(listener);
   }
 
-  /** Makes a worker, in place of the one that there is; it gets what that one was asked. */
+  /** Starts a worker, replacing the current one. A request in flight is queued again. */
   start(health: Health = { state: "loading" }): void {
     this.#worker?.terminate();
-    const job = this.#take();
+    const job = this.#takeCurrent();
     if (job !== null) this.#queue.unshift(job);
     this.#calls.clear();
-    this.#isWholeAsked = false;
-    this.#set(health);
-    const worker = makeWorker();
+    this.#isFullModuleRequested = false;
+    this.#setHealth(health);
+    const worker = createWorker();
     this.#worker = worker;
-    worker.onmessage = (event: MessageEvent<FromWorker>) => this.#hear(event.data);
+    worker.onmessage = (event: MessageEvent<FromWorker>) => this.#onMessage(event.data);
     worker.onerror = (event) => {
       event.preventDefault();
       if (this.#calls.size > 0) this.#restart("crashed", event.message || "the worker stopped");
-      else this.#giveUp(event.message || "the worker did not start");
+      else this.#onLoadFailure(event.message || "the worker did not start");
     };
     this.#load("start");
   }
@@ -94,35 +94,34 @@ export class Engine {
   #load(module: Module): void {
     moduleSource(module).then(
       (wasm) => this.#send({ module, wasm }, wasm instanceof ArrayBuffer ? [wasm] : []),
-      (error: unknown) => this.#giveUp(String(error)),
+      (error: unknown) => this.#onLoadFailure(String(error)),
     );
   }
 
-  #overtake(lane: string | null): void {
-    if (lane === null) return;
-    const late = this.#queue.filter((job) => job.lane === lane);
-    this.#queue = this.#queue.filter((job) => job.lane !== lane);
-    for (const job of late) job.fail(new EngineError("overtaken", "a later request took its place"));
+  #supersede(key: string | null): void {
+    if (key === null) return;
+    const superseded = this.#queue.filter((job) => job.key === key);
+    this.#queue = this.#queue.filter((job) => job.key !== key);
+    for (const job of superseded) job.fail(new EngineError("superseded", "a later request took its place"));
   }
 
-  #next(): void {
+  #dispatch(): void {
     if (this.#calls.size === 0 || this.#current !== null) return;
     const job = this.#queue.find(({ call }) => this.#calls.has(call));
     const waiting = this.#queue.filter(({ call }) => !this.#calls.has(call));
-    if (waiting.length > 0) this.#complete();
-    if (this.health.state === "ready" && waiting.some(({ call }) => !UNASKED.includes(call))) this.#set({ state: "loading" });
+    if (waiting.length > 0) this.#loadFullModule();
+    if (this.health.state === "ready" && waiting.some(({ call }) => !BACKGROUND_CALLS.includes(call))) this.#setHealth({ state: "loading" });
     if (job === undefined) return;
     this.#queue.splice(this.#queue.indexOf(job), 1);
     this.#current = job;
     this.#id += 1;
-    this.#watch = setTimeout(() => this.#restart("slow", `no answer within ${PATIENCE / 1000} s`), PATIENCE);
+    this.#timeout = setTimeout(() => this.#restart("slow", `no answer within ${TIMEOUT_MS / 1000} s`), TIMEOUT_MS);
     this.#send({ id: this.#id, call: job.call, request: job.request });
   }
 
-  /** Brings the calls that the first module lacks. */
-  #complete(): void {
-    if (this.#isWholeAsked) return;
-    this.#isWholeAsked = true;
+  #loadFullModule(): void {
+    if (this.#isFullModuleRequested) return;
+    this.#isFullModuleRequested = true;
     this.#load("whole");
   }
 
@@ -130,53 +129,53 @@ export class Engine {
     this.#worker?.postMessage(message, transfer);
   }
 
-  #hear(message: FromWorker): void {
+  #onMessage(message: FromWorker): void {
     if ("ready" in message) {
       this.#calls = new Set(message.ready);
-      if (this.health.state === "loading") this.#set({ state: "ready" });
-      this.#next();
+      if (this.health.state === "loading") this.#setHealth({ state: "ready" });
+      this.#dispatch();
     } else if ("unavailable" in message) {
-      this.#giveUp(message.unavailable);
+      this.#onLoadFailure(message.unavailable);
     } else if (message.id === this.#id) {
-      this.#answered(message);
+      this.#onResponse(message);
     }
   }
 
-  #answered(message: { response: string } | { failed: string; fatal: boolean }): void {
+  #onResponse(message: { response: string } | { failed: string; fatal: boolean }): void {
     if ("failed" in message && message.fatal) {
       this.#restart("crashed", message.failed);
       return;
     }
-    const job = this.#take();
+    const job = this.#takeCurrent();
     if ("response" in message) job?.done(message.response);
-    else job?.fail(new EngineError("refused", message.failed));
-    this.#next();
+    else job?.fail(new EngineError("rejected", message.failed));
+    this.#dispatch();
   }
 
-  #take(): Job | null {
-    clearTimeout(this.#watch);
+  #takeCurrent(): Job | null {
+    clearTimeout(this.#timeout);
     const job = this.#current;
     this.#current = null;
     return job;
   }
 
   #restart(reason: "crashed" | "slow", why: string): void {
-    const job = this.#take();
+    const job = this.#takeCurrent();
     this.start({ state: "restarted", why });
     job?.fail(new EngineError(reason, why));
   }
 
-  /** Without the whole module the calls of the first one are still answered. */
-  #giveUp(why: string): void {
-    const isLost = this.#calls.size === 0;
-    if (isLost) this.#worker?.terminate();
-    const lost = isLost ? [this.#take(), ...this.#queue] : this.#queue.filter(({ call }) => !this.#calls.has(call));
-    this.#queue = this.#queue.filter((job) => !lost.includes(job));
-    this.#set({ state: isLost ? "unavailable" : "incomplete", why });
-    for (const job of lost) job?.fail(new EngineError("unavailable", why));
+  /** Rejects the requests that cannot be served. If only the full module failed, the small one keeps working. */
+  #onLoadFailure(why: string): void {
+    const hasNoModule = this.#calls.size === 0;
+    if (hasNoModule) this.#worker?.terminate();
+    const failed = hasNoModule ? [this.#takeCurrent(), ...this.#queue] : this.#queue.filter(({ call }) => !this.#calls.has(call));
+    this.#queue = this.#queue.filter((job) => !failed.includes(job));
+    this.#setHealth({ state: hasNoModule ? "unavailable" : "incomplete", why });
+    for (const job of failed) job?.fail(new EngineError("unavailable", why));
   }
 
-  #set(health: Health): void {
+  #setHealth(health: Health): void {
     this.health = health;
     for (const listener of this.#listeners) listener(health);
   }

@@ -1,12 +1,12 @@
-/** What the web module takes and returns: the mirror of edges/web/src/calls. Offsets are UTF-16 units. */
+/** Request and response types of the WebAssembly module, mirroring edges/web/src/calls. Offsets are UTF-16 units. */
 
-export interface Text {
+export interface SourceFile {
   name: string;
   text: string;
 }
 
-export interface Cluster {
-  values?: Text[];
+export interface ClusterInput {
+  values?: SourceFile[];
   set?: string[];
   name?: string;
   namespace?: string;
@@ -26,28 +26,28 @@ export interface Finding {
   labels: { file: string; line: number; column: number; text: string }[];
   notes: string[];
   help?: string;
-  /** What the help tells to set. */
+  /** The fix that `help` suggests. */
   edit?: { field: string; value: unknown };
-  /** The texts above that have gaps. */
-  sentences?: Said[];
+  /** The templates and arguments of the parameterized texts above, for translation. */
+  sentences?: Message[];
 }
 
-/** A sentence with what stands in its gaps. */
-export interface Said {
+/** A formatted message, with its template and the arguments (`gaps`) for the placeholders. */
+export interface Message {
   text: string;
   template: string;
-  gaps: (string | Said)[];
+  gaps: (string | Message)[];
 }
 
-interface Answer {
+interface BaseResponse {
   diagnostics: Finding[];
   exitCode: 0 | 2;
 }
 
-/** Absent when a finding is an error. */
-type Result<T> = Answer & Partial<T>;
+/** The fields of `T` are absent if any finding is an error. */
+type Result<T> = BaseResponse & Partial<T>;
 
-export interface Rendered {
+export interface RenderedObject {
   kind: string;
   name: string;
   namespace?: string;
@@ -69,17 +69,17 @@ export interface Address {
   test: string;
 }
 
-export interface Reach {
+export interface Reachability {
   position: string;
   verdict: "works" | "works-with-names" | "fails";
-  /** It works only if the brokers tell a fitting address, which the manifests do not show. */
+  /** True if the verdict depends on something that the manifests do not show, such as the advertised address. */
   isUnsure?: boolean;
   reason: string;
   remedy?: string;
   nameServers: string[];
   names: { name: string; leadsTo: string; by: string }[];
   connections: Connection[];
-  /** Where clients that speak gRPC come in. */
+  /** The endpoint for gRPC clients. */
   grpc?: Connection | null;
 }
 
@@ -90,8 +90,8 @@ interface Connection {
   port: number;
 }
 
-/** A decision, with its place in the text of its object. */
-export interface Reason {
+/** Explains a generated setting. `from` and `to` are offsets in the YAML of its object. */
+export interface Rationale {
   from: number;
   to: number;
   at: string;
@@ -100,23 +100,23 @@ export interface Reason {
   rule?: string;
 }
 
-/** One way to bring the manifests into a Kubernetes cluster. */
-export interface Way {
+/** A way to install the manifests, such as kubectl or Helm. `word` is its identifier. */
+export interface InstallMethod {
   word: string;
   title: string;
-  steps: Step[];
+  steps: InstallStep[];
 }
 
-export interface Step {
+export interface InstallStep {
   phase: "before" | "apply" | "try";
   about: string;
   aboutZh: string;
   text: string;
-  /** The same for each machine, or for all where it has no name. */
+  /** The commands for each node. A null `node` means every node. */
   machines?: { node: string | null; text: string }[];
 }
 
-export interface Change {
+export interface TextChange {
   from: number;
   to: number;
   insert: string;
@@ -168,8 +168,8 @@ export interface Choices {
   systems: string[];
 }
 
-/** What was looked at: how much of RocketMQ, whose config not, and which tool has to make manifests of the text first. */
-export interface Linted {
+/** The number of RocketMQ components found, the unchecked configs, and the tool that must render the input first. */
+export interface LintCoverage {
   seen: number;
   unseen: string[];
   tool: "helm" | "kustomize" | null;
@@ -179,7 +179,7 @@ export interface Linted {
 export type Effect = "none" | "rolling-restart" | "full-restart" | "immutable";
 
 /** What the post-render report says about one object. */
-export interface Section {
+export interface ReportSection {
   object: string;
   template: string | null;
   recognised: { role: string | null; container: string | null; because: string }[];
@@ -190,52 +190,52 @@ export interface Section {
   isRewritten: boolean;
 }
 
-export interface PostRendered {
+export interface PostRenderResult {
   output: string;
   /** The text that `--report` writes. */
   report: string;
-  sections: Section[];
+  sections: ReportSection[];
 }
 
-/** How a map is drawn, and what is taken away on it. */
-interface Look {
+/** The layout and language of the map, and the nodes and Pods whose failure is simulated. */
+interface MapOptions {
   width: "wide" | "narrow";
   language: "en" | "zh";
   without?: string[];
 }
 
-export type Drawn = Result<{ svg: string; outcome: string; isSurvived: boolean | null; without: string[] }>;
+export type MapResponse = Result<{ svg: string; outcome: string; isSurvived: boolean | null; without: string[] }>;
 
-/** Every call by its name: the request and the response. */
+/** The request and response type of each call, by name. */
 export interface Calls {
-  render: [{ cluster: Cluster; only?: string[] }, Result<{ output: string; objects: Rendered[] }>];
-  coredns: [{ cluster: Cluster; strategy?: string; language: "en" | "zh" }, Result<{ output: string }>];
+  render: [{ cluster: ClusterInput; only?: string[] }, Result<{ output: string; objects: RenderedObject[] }>];
+  coredns: [{ cluster: ClusterInput; strategy?: string; language: "en" | "zh" }, Result<{ output: string }>];
   corednsCustom: [
-    { cluster: Cluster; distribution: string; strategy?: string; nodeLocal: boolean; language: "en" | "zh" },
+    { cluster: ClusterInput; distribution: string; strategy?: string; nodeLocal: boolean; language: "en" | "zh" },
     Result<{ output: string; beside: string }>,
   ];
   corednsMerge: [
-    { cluster: Cluster; file: Text; job: "put" | "remove" | "nodelocaldns"; strategy?: string },
+    { cluster: ClusterInput; file: SourceFile; job: "put" | "remove" | "nodelocaldns"; strategy?: string },
     Result<{ output: string; before: string; after: string }>,
   ];
-  hosts: [{ cluster: Cluster; os: string; block: boolean }, Result<{ output: string }>];
-  client: [{ cluster: Cluster; language: string; from: string }, Result<{ files: Text[] }>];
-  addresses: [{ cluster: Cluster; format: string; language: "en" | "zh" }, Result<{ output: string; addresses: Address[]; purposes: string[] }>];
-  reach: [{ cluster: Cluster; from: string }, Result<{ output: string; reach: Reach; reasonZh: string; remedyZh: string | null }>];
-  plan: [{ old: Text; new: Text; name?: string; namespace?: string; language: "en" | "zh" }, Result<{ output: string }>];
-  lint: [{ files: Text[]; language?: "en" | "zh" }, Result<Linted>];
+  hosts: [{ cluster: ClusterInput; os: string; block: boolean }, Result<{ output: string }>];
+  client: [{ cluster: ClusterInput; language: string; from: string }, Result<{ files: SourceFile[] }>];
+  addresses: [{ cluster: ClusterInput; format: string; language: "en" | "zh" }, Result<{ output: string; addresses: Address[]; purposes: string[] }>];
+  reach: [{ cluster: ClusterInput; from: string }, Result<{ output: string; reach: Reachability; reasonZh: string; remedyZh: string | null }>];
+  plan: [{ old: SourceFile; new: SourceFile; name?: string; namespace?: string; language: "en" | "zh" }, Result<{ output: string }>];
+  lint: [{ files: SourceFile[]; language?: "en" | "zh" }, Result<LintCoverage>];
   postRender: [
-    { stream: Text; harden: boolean; namespace?: string; language: "en" | "zh" },
-    Result<PostRendered>,
+    { stream: SourceFile; harden: boolean; namespace?: string; language: "en" | "zh" },
+    Result<PostRenderResult>,
   ];
-  reasons: [{ cluster: Cluster; object: string }, Result<{ reasons: Reason[] }>];
-  commands: [{ cluster: Cluster }, Result<{ ways: Way[] }>];
-  map: [{ cluster: Cluster; examples: boolean } & Look, Drawn];
-  survey: [{ files: Text[] } & Look, Drawn];
+  reasons: [{ cluster: ClusterInput; object: string }, Result<{ reasons: Rationale[] }>];
+  commands: [{ cluster: ClusterInput }, Result<{ ways: InstallMethod[] }>];
+  map: [{ cluster: ClusterInput; examples: boolean } & MapOptions, MapResponse];
+  survey: [{ files: SourceFile[] } & MapOptions, MapResponse];
   choices: [Record<string, never>, Result<Choices>];
   fields: [Record<string, never>, Result<{ fields: Field[] }>];
   given: [{ text: string }, Result<{ readable: boolean; tree: unknown; defaults: [string, unknown][] }>];
-  edit: [{ text: string; path: (string | number)[]; value?: unknown }, Result<{ changes: Change[] }>];
+  edit: [{ text: string; path: (string | number)[]; value?: unknown }, Result<{ changes: TextChange[] }>];
   locate: [{ text: string; path: (string | number)[] }, Result<{ place: { from: number; to: number } | null }>];
   complete: [{ text: string; offset: number }, Result<{ from: number; to: number; items: Completion[] }>];
   hover: [{ text: string; offset: number }, Result<{ hover: Hover | null }>];
@@ -245,13 +245,13 @@ export type Call = keyof Calls;
 export type Request<C extends Call> = Calls[C][0];
 export type Response<C extends Call> = Calls[C][1];
 
-/** What the page starts with, and the module with every call. */
+/** The small module that is loaded at startup, or the full module with every call. */
 export type Module = "start" | "whole";
 
 /** From the page to the worker. */
 export type ToWorker = { module: Module; wasm: string | ArrayBuffer } | { id: number; call: Call; request: string };
 
-/** From the worker to the page; `ready` lists the calls that it can answer. After a fatal failure the worker must not be asked again. */
+/** From the worker to the page. `ready` lists the available calls. A worker is unusable after a fatal failure. */
 export type FromWorker =
   | { ready: string[] }
   | { unavailable: string }

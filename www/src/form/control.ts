@@ -1,24 +1,24 @@
-/** What a control of the form is, and which one a field gets. */
+/** The interface of form controls, and the choice of a control for each field type. */
 
 import type { Field } from "../engine/protocol";
 import type { Context } from "../page/context";
-import { pairs } from "./pairs";
-import { raw } from "./raw";
-import { rows } from "./rows";
-import { choice, number, onOff, text } from "./scalar";
-import { section } from "./section";
-import { table } from "./table";
-import { texts } from "./texts";
+import { keyValueControl } from "./key-value";
+import { yamlOnlyControl } from "./yaml-only";
+import { listControl } from "./list";
+import { enumControl, numberControl, booleanControl, textControl } from "./scalar";
+import { sectionControl } from "./section";
+import { tableControl } from "./table";
+import { stringListControl } from "./string-list";
 
 export type Path = readonly (string | number)[];
 
-/** Changes one value of the text; without a value its key goes. */
+/** Sets the value at `path`, or removes the key if `value` is absent. */
 export type Edit = (path: Path, value?: unknown) => void;
 
-export interface Site {
+export interface Binding {
   context: Context;
   path: Path;
-  /** The defaults that hang on the mode, by the printed paths of their fields. */
+  /** The defaults that depend on `mode`, by formatted field path. */
   defaults: ReadonlyMap<string, unknown>;
   edit: Edit;
   /** Shows a value in the editor. */
@@ -27,39 +27,39 @@ export interface Site {
 
 export interface Control {
   element: HTMLElement;
-  /** Shows what the text gives; undefined when it gives nothing. */
+  /** Displays the field's value, which is undefined if the YAML does not set it. */
   set(value: unknown): void;
 }
 
-export function control(field: Field, site: Site): Control {
+export function createControl(field: Field, binding: Binding): Control {
   switch (field.type) {
     case "section":
-      return section(field, site);
+      return sectionControl(field, binding);
     case "switch":
-      return onOff(field, site);
+      return booleanControl(field, binding);
     case "number":
-      return number(field, site);
+      return numberControl(field, binding);
     case "text":
     case "amount":
-      return text(field, site);
+      return textControl(field, binding);
     case "choice":
-      return choice(field, site);
+      return enumControl(field, binding);
     case "texts":
-      return texts(field, site);
+      return stringListControl(field, binding);
     case "textMap":
     case "amounts":
     case "settings":
-      return pairs(field, site);
+      return keyValueControl(field, binding);
     case "table":
-      return table(field, site);
+      return tableControl(field, binding);
     case "rows":
-      return rows(field, site);
+      return listControl(field, binding);
     default:
-      return raw(field, site);
+      return yamlOnlyControl(field, binding);
   }
 }
 
-/** Returns a path as findings print it. */
-export function printed(path: Path): string {
-  return path.map((step, index) => (typeof step === "number" ? `[${step}]` : index === 0 ? step : `.${step}`)).join("");
+/** Formats a path as findings do, such as `nodes[0].name`. */
+export function formatPath(path: Path): string {
+  return path.map((segment, index) => (typeof segment === "number" ? `[${segment}]` : index === 0 ? segment : `.${segment}`)).join("");
 }

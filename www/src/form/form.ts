@@ -1,12 +1,12 @@
-/** The form: one control for each field of the table, over the text of the values. */
+/** The form view of the values: one control for each field of the schema. Controls edit the YAML text. */
 
 import { fill, h, prose, uniqueId } from "../dom";
 import { EngineError } from "../engine/engine";
 import type { Field, Finding } from "../engine/protocol";
-import { tell } from "../notes/note";
+import { showMessage } from "../notes/note";
 import type { Context } from "../page/context";
-import { control, type Control, type Path } from "./control";
-import { shown } from "./scalar";
+import { createControl, type Control, type Path } from "./control";
+import { formatValue } from "./scalar";
 import { SECTIONS } from "./section";
 
 export class Form {
@@ -14,11 +14,11 @@ export class Form {
   readonly #context: Context;
   readonly #body = h("div", { class: "form-body" });
   readonly #notice = h("p", { class: "banner", hidden: true });
-  /** What the field with the focus is for. It stands in one place: a field that grew would push away what is clicked next. */
-  readonly #about = h("p", { class: "about quiet", "aria-hidden": "true" });
+  /** The help of the focused field. It has a fixed position, because expanding a field would shift click targets. */
+  readonly #helpText = h("p", { class: "about quiet", "aria-hidden": "true" });
   readonly #defaults = new Map<string, unknown>();
   #controls: [Field, Control][] = [];
-  #made: Promise<void> | null = null;
+  #built: Promise<void> | null = null;
   #findings: readonly Finding[] = [];
   #edits: Promise<void> = Promise.resolve();
 
@@ -26,24 +26,24 @@ export class Form {
     this.#context = context;
     const { t } = context;
     const id = uniqueId("find");
-    const find = h("input", { id, type: "search", on: { input: () => this.#find(find.value) } });
+    const search = h("input", { id, type: "search", on: { input: () => this.#filter(search.value) } });
     this.element = h("div", { class: "form" },
-      h("div", { class: "choosers" }, h("label", { for: id }, t("formFind")), find), this.#notice, this.#body, this.#about);
-    this.element.addEventListener("keydown", (event) => this.#history(event));
-    this.element.addEventListener("focusin", (event) => this.#help(event.target));
+      h("div", { class: "choosers" }, h("label", { for: id }, t("formFind")), search), this.#notice, this.#body, this.#helpText);
+    this.element.addEventListener("keydown", (event) => this.#handleUndoKeys(event));
+    this.element.addEventListener("focusin", (event) => this.#showHelp(event.target));
   }
 
-  /** Makes the controls when the form is first shown: what they say comes with the whole module. */
+  /** Builds the controls on first use, because the schema needs the full WebAssembly module. */
   open(): void {
-    this.#made ??= this.#make();
+    this.#built ??= this.#build();
   }
 
-  /** Shows what the text gives. */
+  /** Updates the controls from the YAML. */
   async refresh(): Promise<void> {
     if (this.#controls.length === 0) return;
     const text = this.#context.editor.text;
-    const nothing = { readable: undefined, tree: undefined, defaults: undefined };
-    const { readable, tree, defaults = [] } = await this.#context.engine.ask("given", { text }, "given").catch(() => nothing);
+    const noResponse = { readable: undefined, tree: undefined, defaults: undefined };
+    const { readable, tree, defaults = [] } = await this.#context.engine.run("given", { text }, "given").catch(() => noResponse);
     if (readable === undefined || text !== this.#context.editor.text) return;
     this.#notice.hidden = readable;
     this.#notice.textContent = this.#context.t("formUnreadable");
@@ -51,10 +51,10 @@ export class Form {
     for (const [path, value] of defaults) {
       this.#defaults.set(path, value);
       const input = this.#body.querySelector<HTMLInputElement>(`[data-path="${path}"] input`);
-      if (input !== null) input.placeholder = shown(value);
+      if (input !== null) input.placeholder = formatValue(value);
     }
     const values = (tree ?? {}) as Record<string, unknown>;
-    if (readable) for (const [field, one] of this.#controls) one.set(values[field.name]);
+    if (readable) for (const [field, control] of this.#controls) control.set(values[field.name]);
   }
 
   /** Sets a value as a control does. */
@@ -67,64 +67,64 @@ export class Form {
     this.#findings = findings;
     for (const field of this.#body.querySelectorAll<HTMLElement>(".field")) {
       const path = field.dataset["path"] ?? "";
-      const finding = findings.find((one) => one.path === path && one.severity !== "info");
+      const finding = findings.find((candidate) => candidate.path === path && candidate.severity !== "info");
       field.classList.toggle("wrong", finding?.severity === "error");
-      const place = field.querySelector<HTMLElement>(":scope > .error");
-      if (place !== null) tell(this.#context.language, place, finding);
+      const errorElement = field.querySelector<HTMLElement>(":scope > .error");
+      if (errorElement !== null) showMessage(this.#context.language, errorElement, finding);
       field.querySelector("input, select, textarea")?.setAttribute("aria-invalid", String(finding?.severity === "error"));
     }
   }
 
-  async #make(): Promise<void> {
-    const { fields } = await this.#context.engine.ask("fields", {}).catch(() => ({ fields: undefined }));
-    const site = { context: this.#context, defaults: this.#defaults, edit: this.#edit, reveal: this.#reveal };
-    this.#controls = (fields ?? []).map((field) => [field, control(field, { ...site, path: [field.name] })]);
-    fill(this.#body, ...this.#controls.map(([, one]) => one.element));
+  async #build(): Promise<void> {
+    const { fields } = await this.#context.engine.run("fields", {}).catch(() => ({ fields: undefined }));
+    const binding = { context: this.#context, defaults: this.#defaults, edit: this.#edit, reveal: this.#reveal };
+    this.#controls = (fields ?? []).map((field) => [field, createControl(field, { ...binding, path: [field.name] })]);
+    fill(this.#body, ...this.#controls.map(([, control]) => control.element));
     this.mark(this.#findings);
     await this.refresh();
   }
 
-  /** Edits wait for one another: each is a change of the text that the one before has left. */
+  /** Edits are serialized: each one applies to the text that the previous one produced. */
   readonly #edit = (path: Path, value?: unknown): void => {
-    this.#edits = this.#edits.then(() => this.#work(path, value)).catch((error: unknown) => this.#fail(error));
+    this.#edits = this.#edits.then(() => this.#applyEdit(path, value)).catch((error: unknown) => this.#fail(error));
   };
 
-  async #work(path: Path, value: unknown): Promise<void> {
+  async #applyEdit(path: Path, value: unknown): Promise<void> {
     const { engine, editor, t } = this.#context;
     for (;;) {
       const text = editor.text;
-      const response = await engine.ask("edit", { text, path: [...path], ...(value === undefined ? {} : { value }) });
-      // Somebody typed in the meantime: the change is worked out for the new text.
+      const response = await engine.run("edit", { text, path: [...path], ...(value === undefined ? {} : { value }) });
+      // The text changed during the request, so compute the edit again.
       if (editor.text !== text) continue;
       if (response.changes !== undefined) editor.change(response.changes);
-      this.#say(response.changes === undefined ? t("formFailed", response.diagnostics[0]?.message ?? "") : null);
+      this.#showNotice(response.changes === undefined ? t("formFailed", response.diagnostics[0]?.message ?? "") : null);
       return;
     }
   }
 
   #fail(error: unknown): void {
-    if (error instanceof EngineError) this.#say(this.#context.t("formFailed", error.message));
+    if (error instanceof EngineError) this.#showNotice(this.#context.t("formFailed", error.message));
     else throw error;
   }
 
-  #help(target: EventTarget | null): void {
+  #showHelp(target: EventTarget | null): void {
     const help = target instanceof Element ? target.closest(".field")?.querySelector(":scope > .quiet") : null;
-    fill(this.#about, ...(help === null || help === undefined ? [] : [...help.childNodes].map((node) => node.cloneNode(true))));
+    fill(this.#helpText, ...(help === null || help === undefined ? [] : [...help.childNodes].map((node) => node.cloneNode(true))));
   }
 
-  #say(text: string | null): void {
+  #showNotice(text: string | null): void {
     this.#notice.hidden = text === null;
     fill(this.#notice, ...prose(text ?? ""));
   }
 
   readonly #reveal = (path: Path): void => {
-    void this.#show(path);
+    void this.#revealInEditor(path);
   };
 
-  async #show(path: Path): Promise<void> {
+  async #revealInEditor(path: Path): Promise<void> {
     const { engine, editor, store } = this.#context;
     store.update({ view: "yaml" });
-    const { place } = await engine.ask("locate", { text: editor.text, path: [...path] }).catch(() => ({ place: null }));
+    const { place } = await engine.run("locate", { text: editor.text, path: [...path] }).catch(() => ({ place: null }));
     if (place === null || place === undefined) {
       editor.reveal(editor.text.length);
       return;
@@ -132,7 +132,7 @@ export class Form {
     editor.reveal(place.from, place.to);
   }
 
-  #history(event: KeyboardEvent): void {
+  #handleUndoKeys(event: KeyboardEvent): void {
     const isUndo = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "z";
     const isRedo = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "y";
     if (!isUndo && !isRedo) return;
@@ -141,23 +141,23 @@ export class Form {
     else this.#context.editor.undo();
   }
 
-  /** Shows the fields whose name, path or help holds a word; all of them for none. */
-  #find(word: string): void {
-    const wanted = word.trim().toLowerCase();
+  /** Shows only the fields whose name, path or help contains `input`. An empty input shows all fields. */
+  #filter(input: string): void {
+    const query = input.trim().toLowerCase();
     const visit = (element: HTMLElement): boolean => {
       const section = element instanceof HTMLDetailsElement ? SECTIONS.get(element) : undefined;
       if (section === undefined) {
         const text = `${element.dataset["path"] ?? ""} ${element.textContent}`.toLowerCase();
-        element.hidden = wanted !== "" && !text.includes(wanted);
+        element.hidden = query !== "" && !text.includes(query);
         return !element.hidden;
       }
-      if (wanted !== "") section.build();
+      if (query !== "") section.build();
       const children = [...(section.element.querySelector(":scope > .section")?.children ?? [])] as HTMLElement[];
-      const isFound = children.map(visit).some(Boolean);
-      section.element.hidden = wanted !== "" && !isFound;
-      section.element.open = wanted !== "" && isFound;
-      return isFound;
+      const hasMatch = children.map(visit).some(Boolean);
+      section.element.hidden = query !== "" && !hasMatch;
+      section.element.open = query !== "" && hasMatch;
+      return hasMatch;
     };
-    for (const [, one] of this.#controls) visit(one.element);
+    for (const [, control] of this.#controls) visit(control.element);
   }
 }

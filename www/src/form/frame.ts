@@ -1,43 +1,43 @@
-/** The label, help and reset button that stand around every control. */
+/** The label, help text and reset button around each control. */
 
 import { button, h, prose, uniqueId } from "../dom";
 import type { Field } from "../engine/protocol";
-import { printed, type Site } from "./control";
+import { formatPath, type Binding } from "./control";
 
 export interface Frame {
   element: HTMLElement;
-  /** The id that the control must have, so that its label is its label. */
+  /** The id that the control must use to be associated with its label. */
   id: string;
   describedBy: string;
-  /** Shows whether the text gives the value. */
-  given(isGiven: boolean): void;
+  /** Marks the field as set or unset in the YAML. Only a set field has a reset button. */
+  mark(isSet: boolean): void;
 }
 
-/** Returns the frame of a single control; `group` is for several controls under one label. */
-export function frame(field: Field, site: Site, body: (id: string, describedBy: string) => HTMLElement, group = false): Frame {
-  const { t, language } = site.context;
+/** Wraps a control in a frame. Set `isGroup` if several controls share the label. */
+export function createFrame(field: Field, binding: Binding, body: (id: string, describedBy: string) => HTMLElement, isGroup = false): Frame {
+  const { t, language } = binding.context;
   const id = uniqueId("field");
   const help = uniqueId("help");
   const error = uniqueId("error");
-  const reset = button("↺", () => site.edit(site.path), { class: "reset", "aria-label": `${t("formReset")}: ${field.name}`, title: t("formReset"), hidden: true });
+  const reset = button("↺", () => binding.edit(binding.path), { class: "reset", "aria-label": `${t("formReset")}: ${field.name}`, title: t("formReset"), hidden: true });
   const describedBy = `${help} ${error}`;
-  const label = group ? h("span", { class: "name", id: `${id}-name` }, field.name) : h("label", { class: "name", for: id }, field.name);
-  const made = body(id, describedBy);
-  if (group) {
-    made.setAttribute("role", "group");
-    made.setAttribute("aria-labelledby", `${id}-name`);
+  const label = isGroup ? h("span", { class: "name", id: `${id}-name` }, field.name) : h("label", { class: "name", for: id }, field.name);
+  const content = body(id, describedBy);
+  if (isGroup) {
+    content.setAttribute("role", "group");
+    content.setAttribute("aria-labelledby", `${id}-name`);
   }
-  const element = h("div", { class: "field", "data-path": printed(site.path) },
-    h("div", { class: "field-head" }, label, reset), made,
+  const element = h("div", { class: "field", "data-path": formatPath(binding.path) },
+    h("div", { class: "field-head" }, label, reset), content,
     h("p", { class: "quiet", id: help }, ...prose(language === "zh" && field.docZh !== "" ? field.docZh : field.doc)),
     h("p", { class: "error", id: error, lang: "en" }));
   return {
     element,
     id,
     describedBy,
-    given(isGiven) {
-      reset.hidden = !isGiven;
-      element.classList.toggle("given", isGiven);
+    mark(isSet) {
+      reset.hidden = !isSet;
+      element.classList.toggle("given", isSet);
     },
   };
 }

@@ -1,70 +1,70 @@
-/** Controls of single values. What stands in them is what the text gives; the default shows where it gives nothing. */
+/** Controls for scalars. Each shows the value in the YAML, or the default as a placeholder if it is unset. */
 
 import { h } from "../dom";
 import type { Field } from "../engine/protocol";
-import { printed, type Control, type Site } from "./control";
-import { frame } from "./frame";
+import { formatPath, type Control, type Binding } from "./control";
+import { createFrame } from "./frame";
 
-export function onOff(field: Field, site: Site): Control {
-  const { t } = site.context;
-  return chosen(field, site, [["true", t("formOn")], ["false", t("formOff")]], (word) => word === "true");
+export function booleanControl(field: Field, binding: Binding): Control {
+  const { t } = binding.context;
+  return selectControl(field, binding, [["true", t("formOn")], ["false", t("formOff")]], (option) => option === "true");
 }
 
-export function choice(field: Field, site: Site): Control {
-  return chosen(field, site, (field.words ?? []).map((word) => [word, word]), (word) => word);
+export function enumControl(field: Field, binding: Binding): Control {
+  return selectControl(field, binding, (field.words ?? []).map((option) => [option, option]), (option) => option);
 }
 
-function chosen(field: Field, site: Site, words: [string, string][], read: (word: string) => unknown): Control {
-  const { t } = site.context;
-  const list = h("select", { on: { change: () => (list.value === "" ? site.edit(site.path) : site.edit(site.path, read(list.value))) } });
-  const standard = words.find(([word]) => word === String(field.default))?.[1] ?? "";
-  list.append(h("option", { value: "" }, standard === "" ? "–" : `${standard} (${t("formDefault")})`));
-  list.append(...words.map(([word, label]) => h("option", { value: word }, label)));
-  return framed(field, site, list, (value) => (list.value = value === undefined || value === null ? "" : String(value)));
+function selectControl(field: Field, binding: Binding, options: [string, string][], parse: (option: string) => unknown): Control {
+  const { t } = binding.context;
+  const list = h("select", { on: { change: () => (list.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, parse(list.value))) } });
+  const defaultLabel = options.find(([option]) => option === String(field.default))?.[1] ?? "";
+  list.append(h("option", { value: "" }, defaultLabel === "" ? "–" : `${defaultLabel} (${t("formDefault")})`));
+  list.append(...options.map(([option, label]) => h("option", { value: option }, label)));
+  return withFrame(field, binding, list, (value) => (list.value = value === undefined || value === null ? "" : String(value)));
 }
 
-export function number(field: Field, site: Site): Control {
+export function numberControl(field: Field, binding: Binding): Control {
   const bounds = { min: field.min ?? null, max: field.max ?? null };
-  const input = h("input", { type: "number", step: 1, ...bounds, placeholder: standard(field, site) });
+  const input = h("input", { type: "number", step: 1, ...bounds, placeholder: defaultText(field, binding) });
   input.addEventListener("input", () => {
-    if (input.value === "" && !input.validity.badInput) site.edit(site.path);
-    else if (Number.isSafeInteger(input.valueAsNumber)) site.edit(site.path, input.valueAsNumber);
+    if (input.value === "" && !input.validity.badInput) binding.edit(binding.path);
+    else if (Number.isSafeInteger(input.valueAsNumber)) binding.edit(binding.path, input.valueAsNumber);
   });
-  return framed(field, site, input, (value) => put(input, value));
+  return withFrame(field, binding, input, (value) => setInputValue(input, value));
 }
 
-export function text(field: Field, site: Site): Control {
-  const input = h("input", { type: field.secret === true ? "password" : "text", spellcheck: "false", autocomplete: "off", placeholder: standard(field, site) });
-  input.addEventListener("input", () => (input.value === "" ? site.edit(site.path) : site.edit(site.path, input.value)));
-  return framed(field, site, input, (value) => put(input, value));
+export function textControl(field: Field, binding: Binding): Control {
+  const input = h("input", { type: field.secret === true ? "password" : "text", spellcheck: "false", autocomplete: "off", placeholder: defaultText(field, binding) });
+  input.addEventListener("input", () => (input.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, input.value)));
+  return withFrame(field, binding, input, (value) => setInputValue(input, value));
 }
 
-function standard(field: Field, site: Site): string {
-  return shown(site.defaults.get(printed(site.path)) ?? field.default);
+function defaultText(field: Field, binding: Binding): string {
+  return formatValue(binding.defaults.get(formatPath(binding.path)) ?? field.default);
 }
 
-/** Shows a value, unless the control shows it already: setting it would move the cursor. */
-export function put(input: HTMLInputElement | HTMLTextAreaElement, value: unknown): void {
-  const text = shown(value);
+/** Sets an input's value only if it differs, because assigning it moves the cursor. */
+export function setInputValue(input: HTMLInputElement | HTMLTextAreaElement, value: unknown): void {
+  const text = formatValue(value);
   if (input.value !== text && !(input === document.activeElement && Number(input.value) === value)) input.value = text;
 }
 
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value === undefined || value === null) return "";
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }
 
-function framed(field: Field, site: Site, input: HTMLElement, set: (value: unknown) => void): Control {
-  const around = frame(field, site, (id, describedBy) => {
+function withFrame(field: Field, binding: Binding, input: HTMLElement, set: (value: unknown) => void): Control {
+  const frame = createFrame(field, binding, (id, describedBy) => {
     input.id = id;
     input.setAttribute("aria-describedby", describedBy);
     return input;
   });
   return {
-    element: around.element,
+    element: frame.element,
     set(value) {
       set(value);
-      around.given(value !== undefined);
+      frame.mark(value !== undefined);
     },
   };
 }

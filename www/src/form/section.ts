@@ -1,10 +1,10 @@
-/** Fields under one heading, made when it is first opened. */
+/** A collapsible group of fields. Its controls are built when it is first opened. */
 
 import { h, prose } from "../dom";
 import type { Field } from "../engine/protocol";
-import { control, printed, type Control, type Site } from "./control";
+import { createControl, formatPath, type Control, type Binding } from "./control";
 
-/** A section that can be opened from outside. */
+/** Exposes `build`, so that the field search can look inside closed sections. */
 export interface Section extends Control {
   element: HTMLDetailsElement;
   build(): void;
@@ -12,32 +12,32 @@ export interface Section extends Control {
 
 export const SECTIONS = new WeakMap<HTMLDetailsElement, Section>();
 
-export function section(field: Field, site: Site): Section {
-  const { language } = site.context;
+export function sectionControl(field: Field, binding: Binding): Section {
+  const { language } = binding.context;
   const doc = prose(language === "zh" && field.docZh !== "" ? field.docZh : field.doc);
   const body = h("div", { class: "section" });
   const count = h("span", { class: "quiet" });
-  const element = h("details", { "data-path": printed(site.path) },
+  const element = h("details", { "data-path": formatPath(binding.path) },
     h("summary", {}, h("span", { class: "name" }, field.name), " ", count), h("p", { class: "quiet" }, ...doc), body);
   let controls: [Field, Control][] | null = null;
   let value: unknown;
-  const made: Section = {
+  const section: Section = {
     element,
     build() {
       if (controls !== null) return;
-      controls = (field.fields ?? []).map((one) => [one, control(one, { ...site, path: [...site.path, one.name] })]);
-      body.append(...controls.map(([, one]) => one.element));
-      made.set(value);
+      controls = (field.fields ?? []).map((child) => [child, createControl(child, { ...binding, path: [...binding.path, child.name] })]);
+      body.append(...controls.map(([, control]) => control.element));
+      section.set(value);
     },
-    set(given) {
-      value = given;
-      const inside = (given ?? {}) as Record<string, unknown>;
-      const number = Object.keys(inside).length;
-      count.textContent = number === 0 ? "" : `(${number})`;
-      for (const [one, its] of controls ?? []) its.set(inside[one.name]);
+    set(newValue) {
+      value = newValue;
+      const mapping = (newValue ?? {}) as Record<string, unknown>;
+      const keyCount = Object.keys(mapping).length;
+      count.textContent = keyCount === 0 ? "" : `(${keyCount})`;
+      for (const [child, control] of controls ?? []) control.set(mapping[child.name]);
     },
   };
-  element.addEventListener("toggle", () => element.open && made.build());
-  SECTIONS.set(element, made);
-  return made;
+  element.addEventListener("toggle", () => element.open && section.build());
+  SECTIONS.set(element, section);
+  return section;
 }

@@ -1,26 +1,26 @@
-/** The keys that may stand in a mapping, of the version that the values give. */
+/** Suggests the config keys that are valid for the RocketMQ version in the values. */
 
 import { h, uniqueId } from "../dom";
-import type { Site } from "./control";
+import type { Binding } from "./control";
 
-/** Lets an input offer them from its first focus on. */
-export function offerKeys(site: Site, input: HTMLInputElement): HTMLElement {
+/** Attaches a datalist to `input`. The suggestions are loaded when the input gets the focus. */
+export function suggestKeys(binding: Binding, input: HTMLInputElement): HTMLElement {
   const list = h("datalist", { id: uniqueId("keys") });
   input.setAttribute("list", list.id);
-  input.addEventListener("focus", () => void offer(site, list));
+  input.addEventListener("focus", () => void loadSuggestions(binding, list));
   return list;
 }
 
-async function offer(site: Site, list: HTMLElement): Promise<void> {
-  const { engine, editor } = site.context;
-  const { tree } = await engine.ask("given", { text: editor.text }).catch(() => ({ tree: undefined }));
+async function loadSuggestions(binding: Binding, list: HTMLElement): Promise<void> {
+  const { engine, editor } = binding.context;
+  const { tree } = await engine.run("given", { text: editor.text }).catch(() => ({ tree: undefined }));
   const version = (tree as Record<string, unknown> | undefined)?.["version"];
-  const text = `${typeof version === "string" ? `version: "${version}"\n` : ""}${opened(site)}`;
-  const { items = [] } = await engine.ask("complete", { text, offset: text.length }).catch(() => ({ items: [] }));
+  const text = `${typeof version === "string" ? `version: "${version}"\n` : ""}${yamlPrefix(binding)}`;
+  const { items = [] } = await engine.run("complete", { text, offset: text.length }).catch(() => ({ items: [] }));
   list.replaceChildren(...items.map((item) => h("option", { value: item.label }, item.detail)));
 }
 
-/** Returns a text that ends where a key of the mapping would begin. */
-function opened({ path }: Site): string {
-  return `${path.map((step, depth) => `${"  ".repeat(depth)}${step}:\n`).join("")}${"  ".repeat(path.length)}`;
+/** Returns YAML that ends where the first key under `path` would start. */
+function yamlPrefix({ path }: Binding): string {
+  return `${path.map((segment, depth) => `${"  ".repeat(depth)}${segment}:\n`).join("")}${"  ".repeat(path.length)}`;
 }

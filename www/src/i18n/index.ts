@@ -1,4 +1,4 @@
-/** The words of the page in the language of its reader. */
+/** Translation of the UI strings. */
 
 import type { Language, Preferences } from "../state/state";
 import { en } from "./en";
@@ -7,13 +7,13 @@ import { zh } from "./zh";
 export type MessageKey = keyof typeof en;
 export type Translate = (key: MessageKey, ...values: (string | number)[]) => string;
 
-/** Returns the language to use. */
-export function languageOf(preferences: Preferences): Language {
+/** Returns the preferred language, or the browser's language if there is no preference. */
+export function resolveLanguage(preferences: Preferences): Language {
   if (preferences.language !== "system") return preferences.language;
   return navigator.language.toLowerCase().startsWith("zh") ? "zh" : "en";
 }
 
-/** Returns the translation into a language; `{0}` in a message is its first value. */
+/** Returns the translate function for a language. `{0}` in a message is replaced by the first argument. */
 export function translator(language: Language): Translate {
   const messages: Record<MessageKey, string> = language === "zh" ? zh : en;
   return (key, ...values) =>

@@ -21,15 +21,15 @@ export function isExampleAddress(address: unknown): boolean {
 }
 
 /** Returns the example addresses in the values, or the first example name if the values have no addresses. */
-export function examplesIn(text: string): string {
+export function exampleNodesSignature(text: string): string {
   const values = withoutComments(text);
-  const addresses = /\baddress: /.test(values);
-  return values.match(addresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1 *$/m)?.join() ?? "";
+  const hasAddresses = /\baddress: /.test(values);
+  return values.match(hasAddresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1 *$/m)?.join() ?? "";
 }
 
 /** Returns true while the values contain example nodes. */
-export function hasExamples({ mode, values, options }: State): boolean {
-  return mode === "cluster" && !["", options[NODES_OPTION]?.["own"]].includes(examplesIn(values));
+export function hasExampleNodes({ mode, values, options }: State): boolean {
+  return mode === "cluster" && !["", options[NODES_OPTION]?.["own"]].includes(exampleNodesSignature(values));
 }
 
 export function hasExampleDomain({ mode, values }: State): boolean {

@@ -1,15 +1,15 @@
 /** The form that replaces the example nodes in the values with the user's nodes. */
 
 import { button, checkbox, fill, h, prose, uniqueId } from "../dom";
-import { adjust, type Adjustment } from "../editor/adjust";
+import { applyEdits, type ValueEdit } from "../editor/edits";
 import { EngineError } from "../engine/engine";
 import type { MessageKey } from "../i18n/index";
 import type { Context } from "../page/context";
 import type { State } from "../state/state";
-import { examplesIn, hasExamples, isExampleAddress, NODES_OPTION, type Node } from "./examples";
-import { select, type Reason, type Selection, type Wanted } from "./selection";
+import { exampleNodesSignature, hasExampleNodes, isExampleAddress, NODES_OPTION, type Node } from "./examples";
+import { select, type SkipReason, type Selection, type Requirements } from "./selection";
 
-const REASONS: Record<Reason, MessageKey> = {
+const REASONS: Record<SkipReason, MessageKey> = {
   notReady: "nodesNotReady",
   cordoned: "nodesCordoned",
   windows: "nodesWindows",
@@ -53,7 +53,7 @@ export class NodesForm {
   }
 
   show(state: State): void {
-    const isDone = !hasExamples(state);
+    const isDone = !hasExampleNodes(state);
     if (this.#applied !== null && this.#applied !== state.values) {
       this.#applied = null;
       fill(this.#outcome);
@@ -66,21 +66,21 @@ export class NodesForm {
   /** Shows which nodes would be used. Returns them if there are enough. */
   async #preview(): Promise<Node[] | null> {
     const { engine, editor, t } = this.#context;
-    let wanted: Wanted;
+    let requirements: Requirements;
     try {
-      const { tree } = await engine.ask("given", { text: editor.text });
-      wanted = { ...needsOf((tree ?? {}) as Values), allowsControlPlane: this.#allowsControlPlane };
+      const { tree } = await engine.run("given", { text: editor.text });
+      requirements = { ...requirementsOf((tree ?? {}) as Values), allowsControlPlane: this.#allowsControlPlane };
     } catch (error) {
-      // The page reports a missing module.
+      // The page already shows a notice if the module is unavailable.
       if (error instanceof EngineError) return null;
       throw error;
     }
-    const selection = select(this.#field.value, wanted);
+    const selection = select(this.#field.value, requirements);
     const { used, leftOut } = selection;
-    const isEnough = used.length === wanted.count;
+    const isEnough = used.length === requirements.count;
     this.#controlPlane.hidden = !this.#allowsControlPlane && (isEnough || leftOut.every(({ reason }) => reason !== "controlPlane"));
-    const fault = used.length + leftOut.length === 0 ? t("nodesNone") : isEnough ? null : t("nodesTooFew", wanted.count, used.length);
-    fill(this.#outcome, fault !== null && h("p", { class: "bad" }, ...prose(fault)), ...this.#describe(selection));
+    const problem = used.length + leftOut.length === 0 ? t("nodesNone") : isEnough ? null : t("nodesTooFew", requirements.count, used.length);
+    fill(this.#outcome, problem !== null && h("p", { class: "bad" }, ...prose(problem)), ...this.#describe(selection));
     return isEnough ? used : null;
   }
 
@@ -101,21 +101,21 @@ export class NodesForm {
     const { editor, store } = this.#context;
     const nodes = await this.#preview();
     if (nodes === null) return this.#field.focus();
-    const failure = await adjust(this.#context, (tree) => replacements(tree as Values, nodes));
+    const failure = await applyEdits(this.#context, (tree) => replacements(tree as Values, nodes));
     if (failure !== null) return fill(this.#outcome, h("p", { class: "bad" }, ...prose(failure)));
     this.#applied = editor.text;
     // The real nodes can have the same names or addresses as the examples.
-    store.setOption(NODES_OPTION, "own", examplesIn(editor.text));
+    store.setOption(NODES_OPTION, "own", exampleNodesSignature(editor.text));
   }
 }
 
-function needsOf({ nodes, proxy }: Values): Omit<Wanted, "allowsControlPlane"> {
+function requirementsOf({ nodes, proxy }: Values): Omit<Requirements, "allowsControlPlane"> {
   const listed = Array.isArray(nodes) ? nodes : [];
   return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
 }
 
 /** Replaces every listed node and an example proxy address. A node gets an address only if it had one. */
-function replacements({ nodes: old, proxy }: Values, nodes: readonly Node[]): Adjustment[] {
+function replacements({ nodes: old, proxy }: Values, nodes: readonly Node[]): ValueEdit[] {
   return nodes.flatMap(({ name, address }, index) => {
     const listed = old?.[index];
     return [

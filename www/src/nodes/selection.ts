@@ -3,35 +3,35 @@
 import type { Node } from "./examples";
 
 /** Why a node is not used. */
-export type Reason = "notReady" | "cordoned" | "windows" | "noAddress" | "controlPlane" | "surplus";
+export type SkipReason = "notReady" | "cordoned" | "windows" | "noAddress" | "controlPlane" | "surplus";
 
-export interface Wanted {
+export interface Requirements {
   count: number;
   needsAddress: boolean;
   allowsControlPlane: boolean;
 }
 
 export interface Selection {
-  /** Fewer than wanted if there are not enough usable nodes. */
+  /** Has fewer than `count` entries if there are not enough usable nodes. */
   used: (Node & { isControlPlane: boolean })[];
-  leftOut: { name: string; reason: Reason }[];
+  leftOut: { name: string; reason: SkipReason }[];
 }
 
 /** Selects worker nodes in the order of the text, then control plane nodes if they are allowed. */
-export function select(text: string, { count, needsAddress, allowsControlPlane }: Wanted): Selection {
-  const rows = rowsOf(text);
-  const obstacle = ({ status, address, line, isControlPlane }: Row): Reason | null => {
+export function select(text: string, { count, needsAddress, allowsControlPlane }: Requirements): Selection {
+  const rows = parseRows(text);
+  const skipReason = ({ status, address, line, isControlPlane }: Row): SkipReason | null => {
     if (!status.includes("Ready")) return "notReady";
     if (status.includes("SchedulingDisabled")) return "cordoned";
     if (/\sWindows Server\s/.test(line)) return "windows";
     if (needsAddress && !/^\d+(\.\d+){3}$/.test(address)) return "noAddress";
     return isControlPlane && !allowsControlPlane ? "controlPlane" : null;
   };
-  const usable = rows.filter((row) => obstacle(row) === null);
+  const usable = rows.filter((row) => skipReason(row) === null);
   const used = usable.sort((a, b) => Number(a.isControlPlane) - Number(b.isControlPlane)).slice(0, count);
   return {
     used: used.map(({ name, address, isControlPlane }) => ({ name, address, isControlPlane })),
-    leftOut: rows.filter((row) => !used.includes(row)).map((row) => ({ name: row.name, reason: obstacle(row) ?? "surplus" })),
+    leftOut: rows.filter((row) => !used.includes(row)).map((row) => ({ name: row.name, reason: skipReason(row) ?? "surplus" })),
   };
 }
 
@@ -42,7 +42,7 @@ interface Row extends Node {
 }
 
 /** Returns each node once. The header, a shell prompt and other lines without a node status are skipped. */
-function rowsOf(text: string): Row[] {
+function parseRows(text: string): Row[] {
   const rows = new Map<string, Row>();
   for (const line of text.split("\n")) {
     const [name = "", status = "", roles = "", , , address = ""] = line.trim().split(/\s+/);

@@ -1,61 +1,61 @@
-/** Notes between the lines of an editor, each under the line that it is about. */
+/** Block widgets that show notes below the editor lines they refer to. */
 
 import { StateEffect, StateField, type Extension, type Text } from "@codemirror/state";
 import { Decoration, EditorView, WidgetType, type DecorationSet } from "@codemirror/view";
 import { h } from "../dom";
 
 export interface Block {
-  /** A place in the line. */
+  /** Any offset within the line. */
   at: number;
-  /** What tells it from others: a block that stays the same is not drawn anew. */
+  /** Identifies the block. A block with an unchanged key is not redrawn. */
   key: string;
   make(): HTMLElement;
 }
 
-class Drawn extends WidgetType {
+class BlockWidget extends WidgetType {
   constructor(readonly block: Block) {
     super();
   }
 
-  override eq(other: Drawn): boolean {
+  override eq(other: BlockWidget): boolean {
     return other.block.key === this.block.key;
   }
 
   override toDOM(view: EditorView): HTMLElement {
     const element = h("div", { class: "block" }, this.block.make());
-    // A note opens under the pointer, and its words can come later.
+    // A note changes its height when it expands on hover, or when its translation loads.
     new ResizeObserver(() => view.requestMeasure()).observe(element);
     return element;
   }
 
-  /** Its buttons are its own business. */
+  /** The editor must not handle events of the note's buttons. */
   override ignoreEvent(): boolean {
     return true;
   }
 }
 
-const put = StateEffect.define<readonly Block[]>();
+const setBlocksEffect = StateEffect.define<readonly Block[]>();
 
 const field = StateField.define<DecorationSet>({
   create: () => Decoration.none,
-  update(drawn, transaction) {
-    const given = transaction.effects.find((effect) => effect.is(put));
-    return given === undefined ? drawn.map(transaction.changes) : decorations(given.value as readonly Block[], transaction.state.doc);
+  update(current, transaction) {
+    const update = transaction.effects.find((effect) => effect.is(setBlocksEffect));
+    return update === undefined ? current.map(transaction.changes) : decorations(update.value as readonly Block[], transaction.state.doc);
   },
   provide: (field) => EditorView.decorations.from(field),
 });
 
 export const blocks: Extension = field;
 
-/** Puts these blocks in place of those that are there. */
-export function show(view: EditorView, given: readonly Block[]): void {
-  view.dispatch({ effects: put.of(given) });
+/** Replaces all blocks of the editor. */
+export function setBlocks(view: EditorView, items: readonly Block[]): void {
+  view.dispatch({ effects: setBlocksEffect.of(items) });
 }
 
-function decorations(given: readonly Block[], text: Text): DecorationSet {
-  const widgets = given.map((block) => {
+function decorations(items: readonly Block[], text: Text): DecorationSet {
+  const widgets = items.map((block) => {
     const line = text.lineAt(Math.min(block.at, text.length));
-    return Decoration.widget({ widget: new Drawn(block), block: true, side: 1 }).range(line.to);
+    return Decoration.widget({ widget: new BlockWidget(block), block: true, side: 1 }).range(line.to);
   });
   return Decoration.set(widgets, true);
 }

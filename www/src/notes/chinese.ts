@@ -1,37 +1,37 @@
-/** Findings in Chinese, from the tables of the library: a part of its own, for those who read Chinese. */
+/** Translates findings with the library's Chinese message catalogue. This chunk is loaded on demand. */
 
 import joints from "../../../src/i18n/chinese/joints.txt?raw";
 import sentences from "../../../src/i18n/chinese/sentences.txt?raw";
-import type { Finding, Said } from "../engine/protocol";
-import { sentence } from "./note";
+import type { Finding, Message } from "../engine/protocol";
+import { toSentence } from "./note";
 
 const LINES = [sentences, joints].flatMap((table) => table.split("\n").filter((line) => line !== ""));
 const TABLE = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
 
-/** Returns a text of a finding as a sentence for people: in Chinese, and in English when the table has it not. */
-export function inChinese(english: string, { sentences = [] }: Finding): string {
-  const text = chinese(sentences.find((one) => one.text === english) ?? { text: english, template: english, gaps: [] });
-  return text === null ? sentence(english) : text + (/[。？！：）]$/.test(text) ? "" : "。");
+/** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */
+export function toChinese(english: string, { sentences = [] }: Finding): string {
+  const text = translate(sentences.find((message) => message.text === english) ?? { text: english, template: english, gaps: [] });
+  return text === null ? toSentence(english) : text + (/[。？！：）]$/.test(text) ? "" : "。");
 }
 
-/** Returns a sentence in Chinese, or null; src/i18n/chinese/mod.rs does the same for the command line. */
-function chinese({ template, gaps }: Said): string | null {
-  const known = TABLE.get(template);
-  if (known === undefined) return null;
+/** Returns null if the template has no translation. src/i18n/chinese/mod.rs does the same for the CLI. */
+function translate({ template, gaps }: Message): string | null {
+  const translation = TABLE.get(template);
+  if (translation === undefined) return null;
   let next = 0;
   let text = "";
-  for (const piece of known.split(/(\{\d*\})/)) {
+  for (const piece of translation.split(/(\{\d*\})/)) {
     const number = /^\{(\d*)\}$/.exec(piece)?.[1];
-    const gap = number === undefined ? piece : (gaps[number === "" ? next++ : Number(number)] ?? "");
-    // What the user has written stands between backticks, and may be a word of ours, too.
+    const arg = number === undefined ? piece : (gaps[number === "" ? next++ : Number(number)] ?? "");
+    // Text between backticks is user input. Do not translate it, even if it matches a catalogue entry.
     const isCode = text.split("`").length % 2 === 0;
-    const added = typeof gap !== "string" ? (chinese(gap) ?? gap.text) : number === undefined || isCode ? gap : (TABLE.get(gap) ?? gap);
-    text += (!isCode && meet(text, added) ? " " : "") + added;
+    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : number === undefined || isCode ? arg : (TABLE.get(arg) ?? arg);
+    text += (!isCode && needsSpace(text, added) ? " " : "") + added;
   }
   return text;
 }
 
-/** Whether Chinese meets Latin letters or code: a blank keeps them apart. */
-function meet(before: string, after: string): boolean {
+/** Returns true at a boundary between Chinese and Latin text or code, which needs a space. */
+function needsSpace(before: string, after: string): boolean {
   return (/[\u4e00-\u9fff]$/.test(before) && /^[\w`]/.test(after)) || (/[\w`]$/.test(before) && /^[\u4e00-\u9fff]/.test(after));
 }

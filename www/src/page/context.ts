@@ -1,8 +1,8 @@
-/** What every part of the page is given. */
+/** The dependencies that every UI component receives. */
 
 import type { Editor } from "../editor/editor";
 import type { Engine } from "../engine/engine";
-import type { Cluster, Text } from "../engine/protocol";
+import type { ClusterInput, SourceFile } from "../engine/protocol";
 import type { Translate } from "../i18n/index";
 import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
@@ -12,39 +12,39 @@ export interface Context {
   store: Store;
   language: Language;
   t: Translate;
-  /** The editor of the values, and that of the stream of post-render. */
+  /** `editor` holds the values, and `streamEditor` holds the manifests of post-render mode. */
   editor: Editor;
   streamEditor: Editor;
-  /** Whether the page is only the card for those who connect. */
+  /** Whether the page shows only the connection card. */
   isCard: boolean;
 }
 
-/** On a narrow screen the text on the left is a tab too. */
+/** On a narrow screen, the input pane is also a tab. */
 export const VALUES_TAB = "values";
 
-/** The name under which findings show the text of the editor. */
-export const VALUES = "values.yaml";
-export const STREAM = "manifests.yaml";
+/** The file names under which findings refer to the editors' contents. */
+export const VALUES_FILE = "values.yaml";
+export const MANIFESTS_FILE = "manifests.yaml";
 
-/** Returns the text that a state is about. */
-export function textOf({ mode, values, stream }: State): Text {
-  return mode === "cluster" ? { name: VALUES, text: values } : { name: STREAM, text: stream };
+/** Returns the input of the current mode: the values or the manifests. */
+export function inputFileOf({ mode, values, stream }: State): SourceFile {
+  return mode === "cluster" ? { name: VALUES_FILE, text: values } : { name: MANIFESTS_FILE, text: stream };
 }
 
-/** Returns the cluster that a state describes, as the calls take it. */
-export function clusterOf(state: State): Cluster {
+/** Builds the `cluster` argument of engine calls from the state. */
+export function clusterOf(state: State): ClusterInput {
   return {
-    values: [textOf(state)],
+    values: [inputFileOf(state)],
     ...(state.name === "" ? {} : { name: state.name }),
     ...(state.namespace === "" ? {} : { namespace: state.namespace }),
   };
 }
 
-/** Shows a place in that text. */
+/** Selects a range in the current mode's editor, and makes that editor visible. */
 export function reveal({ store, editor, streamEditor }: Context, { from = 0, to = from }: { from?: number; to?: number }): void {
-  const own = store.state.mode === "cluster" ? editor : streamEditor;
-  if (own === editor) store.update({ view: "yaml" });
-  // On a narrow screen the text is a tab of its own.
-  if (!own.host.checkVisibility()) store.update({ tab: VALUES_TAB });
-  own.reveal(from, to);
+  const active = store.state.mode === "cluster" ? editor : streamEditor;
+  if (active === editor) store.update({ view: "yaml" });
+  // On a narrow screen, the editor is in a separate tab.
+  if (!active.host.checkVisibility()) store.update({ tab: VALUES_TAB });
+  active.reveal(from, to);
 }

@@ -1,31 +1,31 @@
-/** The page: it is laid out anew for another language, and keeps its editors and its state. */
+/** The root component. It renders again when the language changes, and keeps its editors and state. */
 
 import { button, fill, h } from "../dom";
 import { assist } from "../editor/assist";
-import { Editor, pastedOver } from "../editor/editor";
+import { Editor, onPasteOverAll } from "../editor/editor";
 import { Engine } from "../engine/engine";
-import { languageOf, translator } from "../i18n/index";
-import { StreamPane } from "../post-render/stream";
-import { NOTES } from "../notes/sheet";
-import { opening } from "../start/opening";
-import { FIRST_ANSWERS } from "../start/questions";
-import { Start } from "../start/start";
+import { resolveLanguage, translator } from "../i18n/index";
+import { ManifestsPane } from "./manifests";
+import { NOTES_STYLESHEET } from "../notes/stylesheet";
+import { initialState } from "../state/initial";
+import { DEFAULT_ANSWERS } from "../wizard/questions";
+import { Wizard } from "../wizard/wizard";
 import { savePreferences } from "../state/storage";
 import { INITIAL, type Baseline, type Mode, type Preferences, type State } from "../state/state";
 import type { Session } from "../state/session";
 import type { Store } from "../state/store";
 import { VALUES_TAB, type Context } from "./context";
-import { grip } from "./grip";
-import { MANIFESTS, modeFor } from "./kind";
-import { isOther, PreviewSource } from "./preview";
+import { createSplitter } from "./splitter";
+import { MANIFEST_PATTERN, detectMode } from "./detect";
+import { inputsDiffer, PreviewSource } from "./preview";
 import { ResultPane } from "./result";
-import { notice } from "./notice";
-import { top } from "./top";
+import { healthNotice } from "./notice";
+import { renderHeader } from "./header";
 import { ValuesPane } from "./values";
 
-/** What marks the two screens in the history of the browser. */
-const QUESTIONS = "questions";
-const CLUSTER = "cluster";
+/** The `history.state` values of the two screens. */
+const WIZARD_SCREEN = "questions";
+const MAIN_SCREEN = "cluster";
 
 export class Page {
   readonly #root: HTMLElement;
@@ -36,11 +36,11 @@ export class Page {
   readonly #editor: Editor;
   readonly #streamEditor: Editor;
   readonly #notice = h("div", {});
-  /** Kept here, so that the questions show the same answers when the user returns to them. */
-  readonly #answers = { ...FIRST_ANSWERS };
+  /** Kept here, so that the wizard shows the same answers when the user returns to it. */
+  readonly #answers = { ...DEFAULT_ANSWERS };
   #preferences: Preferences;
   #values: ValuesPane | null = null;
-  #stream: StreamPane | null = null;
+  #stream: ManifestsPane | null = null;
   #result: ResultPane | null = null;
   #input = h("div", { class: "input-place" });
   #main = h("main", {});
@@ -51,14 +51,14 @@ export class Page {
     this.#session = session;
     this.#store = store;
     this.#preferences = preferences;
-    this.#source = new PreviewSource(this.#engine, store, () => languageOf(this.#preferences));
-    const manifests = pastedOver((text) => {
-      const areManifests = MANIFESTS.test(text);
-      if (areManifests) this.#put(text, "post-render", { origin: "paste" });
+    this.#source = new PreviewSource(this.#engine, store, () => resolveLanguage(this.#preferences));
+    const pasteHandler = onPasteOverAll((text) => {
+      const areManifests = MANIFEST_PATTERN.test(text);
+      if (areManifests) this.#setInput(text, "post-render", { origin: "paste" });
       return areManifests;
     });
-    this.#editor = new Editor(store.state.values, (values) => this.#typed({ values }), [assist(this.#engine, () => languageOf(this.#preferences)), manifests]);
-    this.#streamEditor = new Editor(store.state.stream, (stream) => this.#typed({ stream }));
+    this.#editor = new Editor(store.state.values, (values) => this.#onInput({ values }), [assist(this.#engine, () => resolveLanguage(this.#preferences)), pasteHandler]);
+    this.#streamEditor = new Editor(store.state.stream, (stream) => this.#onInput({ stream }));
     this.#source.onPending(() => {
       this.#input.dataset["state"] = "pending";
       this.#result?.pending();
@@ -69,96 +69,95 @@ export class Page {
       this.#stream?.show(preview);
       void this.#result?.show(preview);
     });
-    store.subscribe((state, before) => this.#changed(state, before));
-    this.#engine.onHealth(() => this.#tell());
-    document.adoptedStyleSheets = [NOTES];
+    store.subscribe((state, before) => this.#onStateChange(state, before));
+    this.#engine.onHealth(() => this.#updateNotices());
+    document.adoptedStyleSheets = [NOTES_STYLESHEET];
     addEventListener("popstate", ({ state }) => {
-      if (state === QUESTIONS) this.#ask();
-      else if (state === CLUSTER) this.#lay();
+      if (state === WIZARD_SCREEN) this.#showWizard();
+      else if (state === MAIN_SCREEN) this.#render();
     });
-    this.#lookAs();
-    history.replaceState(CLUSTER, "");
-    this.#lay();
+    this.#applyPreferences();
+    history.replaceState(MAIN_SCREEN, "");
+    this.#render();
   }
 
-  /** Lays the page out in the language of the reader. */
-  #lay(): void {
+  /** Renders the main screen in the user's language. */
+  #render(): void {
     const { state } = this.#store;
     const context = this.#context();
     this.#result?.destroy();
     const load = (text: string, file?: string) => void this.#load(text, file);
-    const loadExample = (text: string) => this.#put(text, "cluster", { origin: "example" });
+    const loadExample = (text: string) => this.#setInput(text, "cluster", { origin: "example" });
     const askQuestions = () => {
-      history.pushState(QUESTIONS, "");
-      this.#ask();
+      history.pushState(WIZARD_SCREEN, "");
+      this.#showWizard();
     };
     this.#values = new ValuesPane(context, { askQuestions, load, loadExample, startOver: () => this.#startOver(context) });
-    this.#stream = new StreamPane(context, load);
+    this.#stream = new ManifestsPane(context, load);
     this.#result = new ResultPane(context, this.#source);
     fill(this.#input, state.mode === "cluster" ? this.#values.element : this.#stream.element);
     this.#main = context.isCard
       ? h("main", { class: "alone" }, this.#result.element)
-      : h("main", { class: "split", "data-tab": state.tab }, this.#input, grip(context.t("gripLabel")), this.#result.element);
-    fill(this.#root, this.#top(context, !context.isCard), this.#notice, this.#main);
+      : h("main", { class: "split", "data-tab": state.tab }, this.#input, createSplitter(context.t("splitter")), this.#result.element);
+    fill(this.#root, this.#header(context, !context.isCard), this.#notice, this.#main);
     this.#values.changed();
-    this.#tell();
+    this.#updateNotices();
     void this.#source.refresh();
   }
 
-  /** Asks the questions. */
-  #ask(): void {
+  #showWizard(): void {
     const context = this.#context();
     this.#result?.destroy();
     this.#values = null;
     this.#stream = null;
     this.#result = null;
     const done = (values: string) => {
-      this.#put(values, "cluster", { origin: "questions" });
+      this.#setInput(values, "cluster", { origin: "questions" });
       this.#store.update({ tab: INITIAL.tab });
-      this.#leave();
+      this.#leaveWizard();
     };
-    const start = new Start(context, this.#answers, { done, cancel: () => this.#leave() });
-    fill(this.#root, this.#top(context, false), this.#notice, h("main", { class: "start" }, start.element));
-    start.element.focus();
-    this.#tell();
+    const wizard = new Wizard(context, this.#answers, { done, cancel: () => this.#leaveWizard() });
+    fill(this.#root, this.#header(context, false), this.#notice, h("main", { class: "start" }, wizard.element));
+    wizard.element.focus();
+    this.#updateNotices();
   }
 
-  /** Leaves the questions. The browser's Back button returns to them. */
-  #leave(): void {
-    history.pushState(CLUSTER, "");
-    this.#lay();
-    // What had the focus is gone.
+  /** Returns to the main screen. The browser's Back button opens the wizard again. */
+  #leaveWizard(): void {
+    history.pushState(MAIN_SCREEN, "");
+    this.#render();
+    // The focused element was removed with the wizard.
     this.#result?.element.focus();
   }
 
   /** Loads a pasted text or a file, in the mode that fits its content. */
   async #load(text: string, file: string | undefined): Promise<void> {
     this.#result?.pending();
-    const mode = await modeFor(this.#engine, text);
+    const mode = await detectMode(this.#engine, text);
     const before = this.#store.state;
-    this.#put(text, mode, file === undefined ? { origin: "paste" } : { origin: "file", file });
-    // The first tab shows the findings of manifests. On a narrow screen it would stay behind the editor.
+    this.#setInput(text, mode, file === undefined ? { origin: "paste" } : { origin: "file", file });
+    // The first tab shows the findings of manifests. On a narrow screen, the editor tab would hide it.
     if (mode === "post-render" && before.mode !== mode) this.#store.update({ tab: INITIAL.tab });
     // Loading the same text again starts no new preview.
-    if (!isOther(before, this.#store.state)) this.#result?.again();
+    if (!inputsDiffer(before, this.#store.state)) this.#result?.redraw();
   }
 
   /** Replaces the text of a mode. Values also become the baseline. */
-  #put(text: string, mode: Mode, source: Omit<Baseline, "text">): void {
+  #setInput(text: string, mode: Mode, source: Omit<Baseline, "text">): void {
     const editor = mode === "cluster" ? this.#editor : this.#streamEditor;
     editor.replace(text);
     this.#store.update(mode === "cluster" ? { mode, baseline: { ...source, text: editor.text } } : { mode });
   }
 
-  /** Opens a mode; without manifests, one begins with the place for them. */
-  #enter(mode: Mode): void {
+  /** Switches the mode. Post-render mode opens on the editor if there are no manifests yet. */
+  #switchMode(mode: Mode): void {
     const isEmpty = mode === "post-render" && this.#store.state.stream.trim() === "";
     this.#store.update({ mode, ...(isEmpty ? { tab: VALUES_TAB } : {}) });
-    if (this.#values === null) this.#leave();
+    if (this.#values === null) this.#leaveWizard();
   }
 
   #context(): Context {
-    const language = languageOf(this.#preferences);
+    const language = resolveLanguage(this.#preferences);
     return {
       engine: this.#engine,
       store: this.#store,
@@ -170,48 +169,48 @@ export class Page {
     };
   }
 
-  #top(context: Context, hasResult: boolean): HTMLElement {
-    const prefer = (preferences: Preferences) => this.#prefer(preferences);
-    return top(context, { preferences: this.#preferences, prefer, enter: (mode) => this.#enter(mode) }, hasResult);
+  #header(context: Context, hasResult: boolean): HTMLElement {
+    const prefer = (preferences: Preferences) => this.#setPreferences(preferences);
+    return renderHeader(context, { preferences: this.#preferences, prefer, enter: (mode) => this.#switchMode(mode) }, hasResult);
   }
 
   #startOver(context: Context): void {
-    if (!confirm(context.t("startOverSure"))) return;
-    const state = opening(context.language);
+    if (!confirm(context.t("confirmReset"))) return;
+    const state = initialState(context.language);
     this.#editor.reset(state.values);
     this.#streamEditor.reset("");
     this.#store.update(state);
     this.#session.dropLink();
-    this.#lay();
+    this.#render();
   }
 
-  #prefer(preferences: Preferences): void {
+  #setPreferences(preferences: Preferences): void {
     const { values, baseline } = this.#store.state;
-    // The comments of the untouched opening example follow the language.
-    if (values === baseline.text && values === opening(languageOf(this.#preferences)).values) {
-      const translated = opening(languageOf(preferences));
+    // Translate the comments of the initial example, unless the user has edited it.
+    if (values === baseline.text && values === initialState(resolveLanguage(this.#preferences)).values) {
+      const translated = initialState(resolveLanguage(preferences));
       this.#editor.reset(translated.values);
       this.#store.update({ values: translated.values, baseline: translated.baseline });
     }
     this.#preferences = preferences;
     savePreferences(preferences);
-    this.#lookAs();
-    if (this.#values === null) this.#ask();
-    else this.#lay();
+    this.#applyPreferences();
+    if (this.#values === null) this.#showWizard();
+    else this.#render();
   }
 
-  #lookAs(): void {
-    const language = languageOf(this.#preferences);
+  #applyPreferences(): void {
+    const language = resolveLanguage(this.#preferences);
     document.documentElement.lang = language;
     document.documentElement.dataset["theme"] = this.#preferences.theme;
     document.title = translator(language)("title");
   }
 
-  #typed(change: Partial<State>): void {
+  #onInput(change: Partial<State>): void {
     this.#store.update(change);
   }
 
-  #changed(state: State, before: State): void {
+  #onStateChange(state: State, before: State): void {
     if (state.values !== before.values) this.#values?.changed();
     if (state.view !== before.view) this.#values?.layOut();
     if (state.mode !== before.mode && this.#values !== null && this.#stream !== null) {
@@ -219,28 +218,28 @@ export class Page {
     }
     this.#main.dataset["tab"] = state.tab;
     if (state.mode !== before.mode || state.tab !== before.tab) void this.#result?.open();
-    else if (state.options !== before.options || state.baseline !== before.baseline) this.#result?.again();
-    // Whether nodes are examples is said below the values, too.
+    else if (state.options !== before.options || state.baseline !== before.baseline) this.#result?.redraw();
+    // The status bar also shows whether the nodes are still examples.
     if (state.options["nodes"] !== before.options["nodes"]) void this.#source.refresh();
   }
 
-  /** Says that a link has taken nothing away. */
-  #aside(): HTMLElement {
+  /** Offers to restore the state that a share link has replaced. */
+  #backupNotice(): HTMLElement {
     const { t } = this.#context();
     const dismiss = () => {
       this.#session.dismiss();
-      this.#tell();
+      this.#updateNotices();
     };
-    return h("p", { class: "notice" }, t("linkAside"), " ",
-      button(t("linkBack"), () => this.#session.bringBack()), " ", button(t("dismiss"), dismiss));
+    return h("p", { class: "notice" }, t("linkBackup"), " ",
+      button(t("linkBack"), () => this.#session.restore()), " ", button(t("dismiss"), dismiss));
   }
 
-  #tell(): void {
-    const made = notice(this.#context(), this.#engine.health, () => {
+  #updateNotices(): void {
+    const health = healthNotice(this.#context(), this.#engine.health, () => {
       this.#engine.start();
-      if (this.#values !== null) this.#lay();
+      if (this.#values !== null) this.#render();
     });
     const broken = this.#session.isLinkBroken ? h("p", { class: "notice", role: "alert" }, this.#context().t("linkBroken")) : null;
-    fill(this.#notice, made, broken, this.#session.hasAside ? this.#aside() : null);
+    fill(this.#notice, health, broken, this.#session.hasBackup ? this.#backupNotice() : null);
   }
 }

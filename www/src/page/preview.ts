@@ -1,33 +1,33 @@
-/** The result of the state as it is: asked for at every change, and never that of an older one. */
+/** Computes a preview whenever the inputs change, and discards previews of outdated inputs. */
 
 import { EngineError, type Engine } from "../engine/engine";
-import type { Finding, Linted, PostRendered, Rendered } from "../engine/protocol";
+import type { Finding, LintCoverage, PostRenderResult, RenderedObject } from "../engine/protocol";
 import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
 import type { MessageKey } from "../i18n/index";
-import { further } from "../tabs/parts";
-import { clusterOf, STREAM } from "./context";
-import { hasObjects } from "./kind";
+import { additionalFindings } from "../tabs/components";
+import { clusterOf, MANIFESTS_FILE } from "./context";
+import { hasObjects } from "./detect";
 
-export type Result =
-  | { kind: "manifests"; output: string; objects: Rendered[] }
+export type PreviewResult =
+  | { kind: "manifests"; output: string; objects: RenderedObject[] }
   | {
     kind: "stream";
     before: string;
-    linted: Partial<Linted>;
-    changed: PostRendered | null;
+    linted: Partial<LintCoverage>;
+    changed: PostRenderResult | null;
     /** What post-rendering reports in addition to `rmq lint`. Only its own tabs show this. */
     messages: Finding[];
   };
 
 export interface Preview {
-  /** The state that it is of. */
+  /** The state from which the preview was computed. */
   state: State;
-  /** Null when a finding is an error, and when the module stopped. */
-  result: Result | null;
+  /** Null if the values have errors, there are no manifests, or the module failed. */
+  result: PreviewResult | null;
   findings: Finding[];
-  /** What to say instead of a result when there is no answer. */
-  crash: MessageKey | null;
+  /** The message to show instead of a result if the module failed. */
+  error: MessageKey | null;
 }
 
 export class PreviewSource {
@@ -41,7 +41,7 @@ export class PreviewSource {
     readonly language: () => Language,
   ) {
     store.subscribe((state, before) => {
-      if (isOther(state, before)) void this.refresh();
+      if (inputsDiffer(state, before)) void this.refresh();
     });
   }
 
@@ -53,60 +53,60 @@ export class PreviewSource {
     this.#listeners.push(listener);
   }
 
-  /** Returns whether a preview is of the state as it is. */
+  /** Returns true if `preview` is the latest one and the inputs have not changed since. */
   isCurrent(preview: Preview): boolean {
-    return this.current === preview && !isOther(preview.state, this.store.state);
+    return this.current === preview && !inputsDiffer(preview.state, this.store.state);
   }
 
   async refresh(): Promise<void> {
     const state = this.store.state;
     for (const listener of this.#pendingListeners) listener();
     try {
-      const preview = state.mode === "cluster" ? await this.#manifests(state) : await this.#stream(state);
-      this.#show(preview);
+      const preview = state.mode === "cluster" ? await this.#previewValues(state) : await this.#previewManifests(state);
+      this.#publish(preview);
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
-      const crash = failure(error);
-      if (crash !== null) this.#show({ state, result: null, findings: [], crash });
+      const message = failureMessage(error);
+      if (message !== null) this.#publish({ state, result: null, findings: [], error: message });
     }
   }
 
-  #show(preview: Preview): void {
-    if (isOther(preview.state, this.store.state)) return;
+  #publish(preview: Preview): void {
+    if (inputsDiffer(preview.state, this.store.state)) return;
     this.current = preview;
     for (const listener of this.#listeners) listener(preview);
   }
 
-  async #manifests(state: State): Promise<Preview> {
-    const response = await this.engine.ask("render", { cluster: clusterOf(state) }, "preview");
+  async #previewValues(state: State): Promise<Preview> {
+    const response = await this.engine.run("render", { cluster: clusterOf(state) }, "preview");
     const { output, objects, diagnostics: findings } = response;
     const isResult = output !== undefined && objects !== undefined;
-    return { state, findings, crash: null, result: isResult ? { kind: "manifests", output, objects } : null };
+    return { state, findings, error: null, result: isResult ? { kind: "manifests", output, objects } : null };
   }
 
-  async #stream(state: State): Promise<Preview> {
-    if (state.stream.trim() === "") return { state, findings: [], crash: null, result: null };
+  async #previewManifests(state: State): Promise<Preview> {
+    if (state.stream.trim() === "") return { state, findings: [], error: null, result: null };
     const namespace = state.namespace === "" ? {} : { namespace: state.namespace };
-    const request = { stream: { name: STREAM, text: state.stream }, harden: state.harden, language: this.language(), ...namespace };
-    const [lint, done] = await Promise.all([
-      this.engine.ask("lint", { files: [{ name: STREAM, text: state.stream }], language: this.language() }, "lint"),
-      hasObjects(state.stream) ? this.engine.ask("postRender", request, "preview") : null,
+    const request = { stream: { name: MANIFESTS_FILE, text: state.stream }, harden: state.harden, language: this.language(), ...namespace };
+    const [lint, postRendered] = await Promise.all([
+      this.engine.run("lint", { files: [{ name: MANIFESTS_FILE, text: state.stream }], language: this.language() }, "lint"),
+      hasObjects(state.stream) ? this.engine.run("postRender", request, "preview") : null,
     ]);
-    const { output, report = "", sections = [], diagnostics = [] } = done ?? {};
+    const { output, report = "", sections = [], diagnostics = [] } = postRendered ?? {};
     const changed = output === undefined ? null : { output, report, sections };
-    const messages = further(diagnostics, lint.diagnostics);
-    return { state, findings: lint.diagnostics, crash: null, result: { kind: "stream", before: state.stream, linted: lint, changed, messages } };
+    const messages = additionalFindings(diagnostics, lint.diagnostics);
+    return { state, findings: lint.diagnostics, error: null, result: { kind: "stream", before: state.stream, linted: lint, changed, messages } };
   }
 }
 
-/** Returns what to say of a request that has no answer; of one that a later one has overtaken, nothing. */
-export function failure({ reason }: EngineError): MessageKey | null {
-  if (reason === "overtaken") return null;
-  return reason === "unavailable" ? "lackingResult" : "crashedResult";
+/** Returns the message for a failed request, or null if the request was only superseded. */
+export function failureMessage({ reason }: EngineError): MessageKey | null {
+  if (reason === "superseded") return null;
+  return reason === "unavailable" ? "noModule" : "crashedResult";
 }
 
-/** Returns whether two states have different results. */
-export function isOther(a: State, b: State): boolean {
+/** Returns true if two states differ in a field that affects the preview. */
+export function inputsDiffer(a: State, b: State): boolean {
   const names = ["mode", "values", "name", "namespace", "stream", "harden"] as const;
   return names.some((name) => a[name] !== b[name]);
 }

@@ -1,26 +1,26 @@
-/** The left side in cluster mode: the values as YAML or as a form, with what is wrong under the line that causes it. */
+/** The left pane in cluster mode: the values as YAML or as a form, with inline findings. */
 
 import { button, fill, h, icon, iconButton, toggle } from "../dom";
 import type { Finding } from "../engine/protocol";
 import { download } from "../files";
 import { Form } from "../form/form";
 import type { MessageKey } from "../i18n/index";
-import { hasExampleDomain, hasExamples } from "../nodes/examples";
-import { note } from "../notes/note";
+import { hasExampleDomain, hasExampleNodes } from "../nodes/examples";
+import { renderNote } from "../notes/note";
 import { PRESETS } from "../presets";
-import { box, type Starts } from "../start/box";
+import { createPasteBox, type InputActions } from "./paste-box";
 import type { State, View } from "../state/state";
-import { VALUES, type Context } from "./context";
+import { VALUES_FILE, type Context } from "./context";
 import type { Preview } from "./preview";
-import { Strip } from "./strip";
+import { StatusBar } from "./status-bar";
 
-export interface FileActions extends Starts {
+export interface FileActions extends InputActions {
   loadExample(text: string): void;
   startOver(): void;
 }
 
-/** While somebody types, notes come only after this pause: lines must not jump at every key. */
-const PAUSE = 500;
+/** Notes appear only after typing pauses for this long, so that lines do not shift at every keystroke. */
+const NOTES_DELAY_MS = 500;
 
 export class ValuesPane {
   readonly element: HTMLElement;
@@ -29,36 +29,36 @@ export class ValuesPane {
   readonly #body = h("div", { class: "body" });
   readonly #undo: HTMLButtonElement;
   readonly #redo: HTMLButtonElement;
-  readonly #strip: Strip;
+  readonly #statusBar: StatusBar;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(context: Context, actions: FileActions) {
     this.#context = context;
     const { t, editor, store } = context;
     this.#form = new Form(context);
-    this.#strip = new Strip(context, editor);
+    this.#statusBar = new StatusBar(context, editor);
     this.#undo = iconButton(t("undo"), "undo", () => editor.undo());
     this.#redo = iconButton(t("redo"), "redo", () => editor.redo());
     editor.label(t("yamlLabel"), t("yamlKeys"));
     const views = [{ value: "yaml", label: t("viewYaml") }, { value: "form", label: t("viewForm") }];
-    const view = toggle(t("view"), views, store.state.view, (chosen) => store.update({ view: chosen as View }));
+    const view = toggle(t("view"), views, store.state.view, (selected) => store.update({ view: selected as View }));
     store.subscribe((state) => {
-      for (const one of view.querySelectorAll<HTMLElement>("button")) one.setAttribute("aria-pressed", String(one.dataset["value"] === state.view));
+      for (const option of view.querySelectorAll<HTMLElement>("button")) option.setAttribute("aria-pressed", String(option.dataset["value"] === state.view));
     });
     const bar = h("div", { class: "bar" }, view, this.#menu(actions), h("span", { class: "right" }, this.#undo, this.#redo));
-    this.element = h("section", { class: "pane values", "aria-label": t("values") }, bar, this.#body, this.#strip.element);
-    this.element.append(box(context, this.element, actions));
+    this.element = h("section", { class: "pane values", "aria-label": t("values") }, bar, this.#body, this.#statusBar.element);
+    this.element.append(createPasteBox(context, this.element, actions));
     this.layOut();
   }
 
-  /** Shows the chosen view. */
+  /** Shows the selected view: the form or the YAML editor. */
   layOut(): void {
     const { view } = this.#context.store.state;
     if (view === "form") this.#form.open();
     fill(this.#body, view === "form" ? this.#form.element : this.#context.editor.host);
   }
 
-  /** The text was changed. */
+  /** Updates the undo buttons and the form after the text has changed. */
   changed(): void {
     this.#undo.disabled = !this.#context.editor.canUndo;
     this.#redo.disabled = !this.#context.editor.canRedo;
@@ -68,34 +68,33 @@ export class ValuesPane {
   show(preview: Preview): void {
     const { editor } = this.#context;
     if (preview.state.mode !== "cluster") return;
-    this.#strip.show(preview.findings, doubtOf(preview.state));
+    this.#statusBar.show(preview.findings, caveatOf(preview.state));
     this.#form.mark(preview.findings);
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
-      // Somebody went on typing: these places are of another text.
-      if (preview.state.values === editor.text) editor.mark(preview.findings, VALUES, (finding) => note(this.#context, finding, () => this.#mend(finding)));
-    }, PAUSE);
+      // If the user has typed since, the offsets of the findings are stale.
+      if (preview.state.values === editor.text) editor.mark(preview.findings, VALUES_FILE, (finding) => renderNote(this.#context, finding, () => this.#applyFix(finding)));
+    }, NOTES_DELAY_MS);
   }
 
-  /** Sets what a finding tells to set. */
-  #mend({ edit }: Finding): void {
+  #applyFix({ edit }: Finding): void {
     if (edit !== undefined) this.#form.set(edit.field.split("."), edit.value);
   }
 
   #menu(actions: FileActions): HTMLElement {
     const { t, editor, language } = this.#context;
     const list = h("div", { class: "list" });
-    const menu = h("details", { class: "menu" }, h("summary", {}, VALUES, icon("open")), list);
-    const item = (label: string, act: () => void, attributes = {}) => {
+    const menu = h("details", { class: "menu" }, h("summary", {}, VALUES_FILE, icon("open")), list);
+    const item = (label: string, action: () => void, attributes = {}) => {
       const close = () => {
         menu.open = false;
-        act();
+        action();
       };
       return button(label, close, { class: "plain", ...attributes });
     };
     const examples = PRESETS.map(({ id, names, text }) => item(names[language], () => actions.loadExample(text), { "data-example": id, title: id }));
     list.append(
-      item(t("downloadValues"), () => download(VALUES, editor.text)),
+      item(t("downloadValues"), () => download(VALUES_FILE, editor.text)),
       h("h2", {}, t("examples")), ...examples,
       h("hr", {}), item(t("startOver"), actions.startOver));
     menu.addEventListener("keydown", (event) => {
@@ -111,7 +110,7 @@ export class ValuesPane {
 }
 
 /** Returns why values without findings are not ready to apply. */
-function doubtOf(state: State): MessageKey | null {
-  if (hasExamples(state)) return "nodesFirst";
+function caveatOf(state: State): MessageKey | null {
+  if (hasExampleNodes(state)) return "nodesFirst";
   return hasExampleDomain(state) ? "domainFirst" : null;
 }

@@ -1,3 +1,3 @@
-/** The pages of the manual in Chinese: a part of its own, loaded when somebody asks. */
+/** The rule documentation in Chinese. This chunk is loaded on demand. */
 
 export const PAGES = import.meta.glob<string>("../../../docs/zh/rules/RMQ*.md", { query: "?raw", import: "default", eager: true });

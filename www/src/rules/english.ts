@@ -1,3 +1,3 @@
-/** The pages of the manual in English: a part of its own, loaded when somebody asks. */
+/** The rule documentation in English. This chunk is loaded on demand. */
 
 export const PAGES = import.meta.glob<string>("../../../docs/rules/RMQ*.md", { query: "?raw", import: "default", eager: true });

@@ -1,33 +1,33 @@
-/** Pages of Markdown as elements, without any markup in between. */
+/** Renders Markdown directly to DOM nodes, without going through HTML. */
 
 import type { Nodes, Parents } from "mdast";
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { h } from "../dom";
 
-/** Returns a page as elements; its title is a second one on the screen. */
-export function rendered(markdown: string): (Node | string)[] {
-  return inside(fromMarkdown(markdown));
+/** Headings are demoted: the document's title becomes an `h2`. */
+export function renderMarkdown(markdown: string): (Node | string)[] {
+  return renderChildren(fromMarkdown(markdown));
 }
 
-function inside(node: Parents): (Node | string)[] {
-  return node.children.map((child) => element(child));
+function renderChildren(node: Parents): (Node | string)[] {
+  return node.children.map((child) => renderNode(child));
 }
 
-function element(node: Nodes): Node | string {
+function renderNode(node: Nodes): Node | string {
   switch (node.type) {
     case "heading":
-      return h(node.depth === 1 ? "h2" : "h3", {}, ...inside(node));
+      return h(node.depth === 1 ? "h2" : "h3", {}, ...renderChildren(node));
     case "paragraph":
-      return h("p", {}, ...inside(node));
+      return h("p", {}, ...renderChildren(node));
     case "list":
-      return h("ul", {}, ...inside(node));
+      return h("ul", {}, ...renderChildren(node));
     case "listItem":
-      return h("li", {}, ...inside(node));
+      return h("li", {}, ...renderChildren(node));
     case "code":
       return h("pre", { tabindex: 0 }, h("code", {}, node.value));
     case "inlineCode":
       return h("code", {}, node.value);
     default:
-      return "value" in node ? node.value : h("span", {}, ..."children" in node ? inside(node) : []);
+      return "value" in node ? node.value : h("span", {}, ..."children" in node ? renderChildren(node) : []);
   }
 }

@@ -1,37 +1,36 @@
-/** Copies a link, and says for a while what it holds and whom it serves. */
+/** Copies a share link to the clipboard, and briefly shows what it contains and who can open it. */
 
 import { button, fill, h } from "../dom";
 import { copy, download } from "../files";
-import { textOf, type Context } from "../page/context";
+import { inputFileOf, type Context } from "../page/context";
 import type { State } from "../state/state";
-import { fragmentOf, LONGEST_LINK, type Target } from "./codec";
+import { encodeFragment, MAX_LINK_LENGTH, type LinkTarget } from "./codec";
 
-/** So long the answer to a click stands. */
-const SAID = 12_000;
+const STATUS_DURATION_MS = 12_000;
 
-export class Link {
-  readonly said = h("p", { class: "said", role: "status" });
+export class ShareLink {
+  readonly status = h("p", { class: "said", role: "status" });
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     readonly context: Context,
-    readonly target: Target,
+    readonly target: LinkTarget,
   ) {}
 
   async copy(state: State): Promise<void> {
     const { t } = this.context;
-    const { name, text } = textOf(state);
-    const file = button(`${t("download")} ${name}`, () => download(name, text), { class: "link" });
-    const fragment = fragmentOf(state, this.target);
+    const { name, text } = inputFileOf(state);
+    const downloadButton = button(`${t("download")} ${name}`, () => download(name, text), { class: "link" });
+    const fragment = encodeFragment(state, this.target);
     clearTimeout(this.#timer);
-    if (fragment.length > LONGEST_LINK) return fill(this.said, t("shareTooLong", fragment.length), " ", file);
+    if (fragment.length > MAX_LINK_LENGTH) return fill(this.status, t("shareTooLong", fragment.length), " ", downloadButton);
     if (this.target === "page") history.replaceState(history.state, "", fragment);
     const { href } = new URL(fragment, location.href);
-    // A link that the reader has to copy must stay.
-    if (!(await copy(href))) return fill(this.said, `${t("shareFailed")} ${href}`);
-    // Nobody else has the file that this page is.
-    if (location.protocol === "file:") fill(this.said, t("shareFile"), " ", file);
-    else fill(this.said, t("shareCopied"));
-    this.#timer = setTimeout(() => fill(this.said), SAID);
+    // The user must copy the link manually, so this message does not expire.
+    if (!(await copy(href))) return fill(this.status, `${t("shareFailed")} ${href}`);
+    // A file: URL works only on this machine.
+    if (location.protocol === "file:") fill(this.status, t("shareFile"), " ", downloadButton);
+    else fill(this.status, t("shareCopied"));
+    this.#timer = setTimeout(() => fill(this.status), STATUS_DURATION_MS);
   }
 }

@@ -1,84 +1,84 @@
-/** Where the state comes from, and what is kept of it.
+/** Loads the state at startup and saves it when it changes.
  *
- * A link shows what it holds and takes nothing away: what was there before is kept aside until its reader decides.
+ * Opening a share link never loses work: the previous state is backed up until the user restores or dismisses it.
  */
 
-import { isCard, isLink, stateOf } from "../share/codec";
+import { isCard, isLink, decodeFragment } from "../share/codec";
 import type { State } from "./state";
-import { loadAside, loadState, saveAside, saveState } from "./storage";
+import { loadBackup, loadState, saveBackup, saveState } from "./storage";
 import { Store } from "./store";
 
-const PAUSE = 300;
+const SAVE_DELAY_MS = 300;
 
 export class Session {
   readonly store: Store;
-  /** Whether the address ends with a link that cannot be read: mail programs cut long ones. */
+  /** Whether the URL has a share link that cannot be decoded. Mail clients truncate long links. */
   readonly isLinkBroken: boolean;
-  /** Whether the link leads to the card for those who connect: whoever reads it keeps what they had. */
+  /** Whether the link opens only the connection card. In that case the saved state is neither read nor written. */
   readonly isCard: boolean;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #isChanged = false;
+  #isDirty = false;
 
-  /** `opening` is the state of a first visit. */
-  constructor(opening: State) {
-    const linked = stateOf(location.hash);
+  /** `initial` is the state for a first visit. */
+  constructor(initial: State) {
+    const linked = decodeFragment(location.hash);
     this.isCard = linked !== null && isCard(location.hash);
-    const own = this.isCard ? null : loadState();
-    const isOwnLink = linked !== null && own !== null && isSame(own, linked);
-    if (linked !== null && own !== null && !isOwnLink && !isSame(own, opening)) saveAside(own);
+    const saved = this.isCard ? null : loadState();
+    const isOwnLink = linked !== null && saved !== null && hasSameInput(saved, linked);
+    if (linked !== null && saved !== null && !isOwnLink && !hasSameInput(saved, initial)) saveBackup(saved);
     this.isLinkBroken = linked === null && isLink(location.hash);
     // Share puts the link into the address bar, and a reload after that must keep the baseline.
-    this.store = new Store(isOwnLink ? { ...linked, baseline: own.baseline } : (linked ?? own ?? opening));
-    if (!this.isCard) this.store.subscribe(() => this.#changed());
+    this.store = new Store(isOwnLink ? { ...linked, baseline: saved.baseline } : (linked ?? saved ?? initial));
+    if (!this.isCard) this.store.subscribe(() => this.#onChange());
     addEventListener("pagehide", () => this.#save());
-    // A link that is opened in a page that is open already.
+    // Opening a share link in an already loaded page changes only the fragment, so force a reload.
     addEventListener("hashchange", () => {
       if (isLink(location.hash)) location.reload();
     });
   }
 
-  /** Returns true when a link has put something aside that is not shown now. */
-  get hasAside(): boolean {
-    const aside = loadAside();
-    return !this.isCard && aside !== null && !isSame(aside, this.store.state);
+  /** Whether a backup exists that differs from the current state. */
+  get hasBackup(): boolean {
+    const backup = loadBackup();
+    return !this.isCard && backup !== null && !hasSameInput(backup, this.store.state);
   }
 
-  /** Brings back what a link has put aside. */
-  bringBack(): void {
-    const aside = loadAside();
-    if (aside === null) return;
+  /** Restores the state that was backed up when a share link was opened. */
+  restore(): void {
+    const backup = loadBackup();
+    if (backup === null) return;
     clearTimeout(this.#timer);
-    this.#isChanged = false;
-    saveState(aside);
-    saveAside(null);
+    this.#isDirty = false;
+    saveState(backup);
+    saveBackup(null);
     this.dropLink();
     location.reload();
   }
 
-  /** Takes the link out of the address. */
+  /** Removes the share link from the address bar. */
   dropLink(): void {
     history.replaceState(history.state, "", location.pathname + location.search);
   }
 
-  /** Forgets what a link has put aside. */
+  /** Deletes the backup. */
   dismiss(): void {
-    saveAside(null);
+    saveBackup(null);
   }
 
-  #changed(): void {
-    this.#isChanged = true;
-    // From now on the link in the address is another state than this one, and a reload must bring this one back.
+  #onChange(): void {
+    this.#isDirty = true;
+    // The link in the address bar is stale after an edit. Remove it, so that a reload restores the edited state.
     if (isLink(location.hash)) this.dropLink();
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#save(), PAUSE);
+    this.#timer = setTimeout(() => this.#save(), SAVE_DELAY_MS);
   }
 
   #save(): void {
-    if (this.#isChanged) saveState(this.store.state);
+    if (this.#isDirty) saveState(this.store.state);
   }
 }
 
-/** Two states are the same to their reader when their texts are. */
-function isSame(one: State, other: State): boolean {
-  return (["values", "stream", "name", "namespace"] as const).every((name) => one[name] === other[name]);
+/** Compares only what the user has typed, ignoring the selected tab and other view state. */
+function hasSameInput(a: State, b: State): boolean {
+  return (["values", "stream", "name", "namespace"] as const).every((name) => a[name] === b[name]);
 }

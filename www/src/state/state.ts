@@ -16,23 +16,23 @@ export interface Baseline {
 
 export interface State {
   mode: Mode;
-  /** The text of the values: form and editor are two views of it. */
+  /** The values as YAML. The form and the editor both edit this text. */
   values: string;
   baseline: Baseline;
   name: string;
   namespace: string;
-  /** The manifests of post-render, and what is done with them. */
+  /** The input manifests in post-render mode. */
   stream: string;
   harden: boolean;
   tab: string;
   view: View;
-  /** What each tab was asked for, by the id of the tab. */
+  /** The options selected in each tab, by tab id. */
   options: Record<string, Record<string, string>>;
 }
 
 export type Language = "en" | "zh";
 
-/** What a reader prefers; a link does not carry it. */
+/** User preferences. They are not part of a share link. */
 export interface Preferences {
   language: Language | "system";
   theme: "light" | "dark" | "system";
@@ -52,37 +52,37 @@ export const INITIAL: State = {
 };
 
 /** Reads a state from untrusted JSON. Without a baseline, the values become the baseline, with this origin. */
-export function stateFrom(found: unknown, origin: "link" | "visit"): State {
-  const given = (typeof found === "object" && found !== null ? found : {}) as Record<string, unknown>;
-  const text = (name: keyof State, fallback: string) => (typeof given[name] === "string" ? (given[name] as string) : fallback);
-  const word = <T extends string>(name: keyof State, words: readonly T[], fallback: T) =>
-    words.find((one) => one === given[name]) ?? fallback;
+export function parseState(json: unknown, origin: "link" | "visit"): State {
+  const fields = (typeof json === "object" && json !== null ? json : {}) as Record<string, unknown>;
+  const text = (name: keyof State, fallback: string) => (typeof fields[name] === "string" ? (fields[name] as string) : fallback);
+  const oneOf = <T extends string>(name: keyof State, allowed: readonly T[], fallback: T) =>
+    allowed.find((candidate) => candidate === fields[name]) ?? fallback;
   return {
-    mode: word("mode", ["cluster", "post-render"], INITIAL.mode),
+    mode: oneOf("mode", ["cluster", "post-render"], INITIAL.mode),
     values: text("values", INITIAL.values),
-    baseline: baselineFrom(given["baseline"]) ?? { text: text("values", INITIAL.values), origin },
+    baseline: parseBaseline(fields["baseline"]) ?? { text: text("values", INITIAL.values), origin },
     name: text("name", INITIAL.name),
     namespace: text("namespace", INITIAL.namespace),
     stream: text("stream", INITIAL.stream),
-    harden: given["harden"] !== false,
+    harden: fields["harden"] !== false,
     tab: text("tab", INITIAL.tab),
-    view: word("view", ["form", "yaml"], INITIAL.view),
-    options: optionsFrom(given["options"]),
+    view: oneOf("view", ["form", "yaml"], INITIAL.view),
+    options: parseOptions(fields["options"]),
   };
 }
 
-function baselineFrom(found: unknown): Baseline | null {
-  const { text, origin: word, file } = (found ?? {}) as Record<string, unknown>;
-  const origin = ORIGINS.find((one) => one === word);
+function parseBaseline(json: unknown): Baseline | null {
+  const { text, origin: rawOrigin, file } = (json ?? {}) as Record<string, unknown>;
+  const origin = ORIGINS.find((candidate) => candidate === rawOrigin);
   if (typeof text !== "string" || origin === undefined) return null;
   return typeof file === "string" ? { text, origin, file } : { text, origin };
 }
 
-function optionsFrom(found: unknown): State["options"] {
+function parseOptions(json: unknown): State["options"] {
   const options: State["options"] = {};
-  for (const [tab, given] of Object.entries((found as object | null) ?? {})) {
-    const texts = Object.entries((given as object | null) ?? {}).filter(([, value]) => typeof value === "string");
-    options[tab] = Object.fromEntries(texts) as Record<string, string>;
+  for (const [tab, tabOptions] of Object.entries((json as object | null) ?? {})) {
+    const strings = Object.entries((tabOptions as object | null) ?? {}).filter(([, value]) => typeof value === "string");
+    options[tab] = Object.fromEntries(strings) as Record<string, string>;
   }
   return options;
 }

@@ -1,57 +1,57 @@
-/** What survives a reload. Storage may be forbidden or full: then nothing does, and nothing fails. */
+/** Persistence in local storage. If storage is disabled or full, nothing is saved and no error is raised. */
 
-import { stateFrom, type Preferences, type State } from "./state";
+import { parseState, type Preferences, type State } from "./state";
 
-const STATE = "rmq-page";
-const ASIDE = "rmq-page-before-the-link";
-const PREFERENCES = "rmq-page-preferences";
-/** Browsers give a page about 5 MB in all. */
-const LARGEST_STATE = 2_000_000;
+const STATE_KEY = "rmq-page";
+const BACKUP_KEY = "rmq-page-before-the-link";
+const PREFERENCES_KEY = "rmq-page-preferences";
+/** Browsers allow about 5 MB of local storage per origin. */
+const MAX_STATE_LENGTH = 2_000_000;
 
 export function loadState(): State | null {
-  return load(STATE);
+  return load(STATE_KEY);
 }
 
-/** Returns what a link has put aside. */
-export function loadAside(): State | null {
-  return load(ASIDE);
+/** Returns the state that was backed up when a share link was opened. */
+export function loadBackup(): State | null {
+  return load(BACKUP_KEY);
 }
 
-/** Puts a state aside, or forgets the one that was. */
-export function saveAside(state: State | null): void {
-  if (state === null) remove(ASIDE);
-  else write(ASIDE, JSON.stringify(state));
+/** Saves the backup, or deletes it if `state` is null. */
+export function saveBackup(state: State | null): void {
+  if (state === null) remove(BACKUP_KEY);
+  else write(BACKUP_KEY, JSON.stringify(state));
 }
 
 /** Saves the state, without the baseline if both do not fit. A state that is too large removes the saved one. */
 export function saveState(state: State): void {
-  const whole = JSON.stringify(state);
-  const text = whole.length > LARGEST_STATE ? JSON.stringify({ ...state, baseline: undefined }) : whole;
-  if (text.length > LARGEST_STATE) remove(STATE);
-  else write(STATE, text);
+  const json = JSON.stringify(state);
+  const text = json.length > MAX_STATE_LENGTH ? JSON.stringify({ ...state, baseline: undefined }) : json;
+  if (text.length > MAX_STATE_LENGTH) remove(STATE_KEY);
+  else write(STATE_KEY, text);
 }
 
 export function loadPreferences(): Preferences {
-  let found: Partial<Preferences> = {};
+  let stored: Partial<Preferences> = {};
   try {
-    found = JSON.parse(read(PREFERENCES) ?? "{}") as Partial<Preferences>;
+    stored = JSON.parse(read(PREFERENCES_KEY) ?? "{}") as Partial<Preferences>;
   } catch {
-    // A text of somebody else.
+    // Invalid JSON: use the defaults.
   }
   return {
-    language: found.language === "en" || found.language === "zh" ? found.language : "system",
-    theme: found.theme === "light" || found.theme === "dark" ? found.theme : "system",
+    language: stored.language === "en" || stored.language === "zh" ? stored.language : "system",
+    theme: stored.theme === "light" || stored.theme === "dark" ? stored.theme : "system",
   };
 }
 
 export function savePreferences(preferences: Preferences): void {
-  write(PREFERENCES, JSON.stringify(preferences));
+  write(PREFERENCES_KEY, JSON.stringify(preferences));
 }
 
 function load(key: string): State | null {
   const text = read(key);
   try {
-    return text === null ? null : stateFrom(JSON.parse(text), "visit");
+    return text === null ? null : parseState(JSON.parse(text), "visit");
   } catch {
     return null;
   }
@@ -61,7 +61,7 @@ function remove(key: string): void {
   try {
     localStorage.removeItem(key);
   } catch {
-    // Forbidden: then nothing is there.
+    // Storage is disabled, so there is nothing to remove.
   }
 }
 
@@ -77,6 +77,6 @@ function write(key: string, text: string): void {
   try {
     localStorage.setItem(key, text);
   } catch {
-    // Forbidden or full.
+    // Storage is disabled or full.
   }
 }

@@ -1,4 +1,4 @@
-/** The one place where the state changes. */
+/** Holds the state and notifies subscribers. Every state change goes through this store. */
 
 import type { State } from "./state";
 
@@ -24,7 +24,7 @@ export class Store {
     for (const listener of [...this.#listeners]) listener(this.#state, before);
   }
 
-  /** Returns what a tab was asked for, or what it begins with. */
+  /** Returns an option of a tab, or `fallback` if it is unset. */
   option(tab: string, name: string, fallback: string): string {
     return this.#state.options[tab]?.[name] ?? fallback;
   }
@@ -34,7 +34,7 @@ export class Store {
     this.update({ options });
   }
 
-  /** Calls back after every change, until the returned function is called. */
+  /** Calls `listener` after every change. Returns a function that unsubscribes it. */
   subscribe(listener: Listener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

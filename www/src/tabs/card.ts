@@ -1,26 +1,26 @@
-/** What a colleague needs who connects: the name servers, the names and ports on the way, and a test of them. */
+/** The connection card: the name server addresses, hosts entries and ports that a client needs, and a port test. */
 
 import { h } from "../dom";
-import type { Reach } from "../engine/protocol";
+import type { Reachability } from "../engine/protocol";
 import type { MessageKey } from "../i18n/index";
 import type { Context } from "../page/context";
-import { command } from "./parts";
+import { commandBlock } from "./components";
 
-export function card(context: Context, { nameServers, names, connections, grpc }: Reach): HTMLElement[] {
+export function connectionCard(context: Context, { nameServers, names, connections, grpc }: Reachability): HTMLElement[] {
   const all = grpc == null ? connections : [...connections, grpc];
-  const ends = [...new Set(all.map(({ host, port }) => word(`${host}:${port}`)))];
+  const endpoints = [...new Set(all.map(({ host, port }) => shellQuote(`${host}:${port}`)))];
   const ports = [...new Set(all.map(({ port }) => port))].sort((a, b) => a - b);
-  const parts: [MessageKey, string][] = [
+  const sections: [MessageKey, string][] = [
     ["cardServers", nameServers.join(";")],
     ["cardGrpc", grpc == null ? "" : `${grpc.host}:${grpc.port}`],
     ["cardHosts", names.filter(({ by }) => by === "hosts-file").map(({ name, leadsTo }) => `${leadsTo} ${name}`).join("\n")],
     ["cardPorts", ports.join(", ")],
-    ["cardTest", ends.length === 0 ? "" : `for end in ${ends.join(" ")}; do nc -zvw3 "\${end%:*}" "\${end##*:}"; done`],
+    ["cardTest", endpoints.length === 0 ? "" : `for end in ${endpoints.join(" ")}; do nc -zvw3 "\${end%:*}" "\${end##*:}"; done`],
   ];
-  return parts.filter(([, text]) => text !== "").flatMap(([title, text]) => [h("h3", {}, context.t(title)), command(context, text)]);
+  return sections.filter(([, text]) => text !== "").flatMap(([title, text]) => [h("h3", {}, context.t(title)), commandBlock(context, text)]);
 }
 
-/** Returns a text as one word of a shell: manifests can give anything as an address. */
-function word(text: string): string {
+/** Quotes a shell argument. Addresses come from untrusted manifests and can contain any character. */
+function shellQuote(text: string): string {
   return /^[\w.:-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,21 +1,21 @@
-/** What post-render changes, in the place where it changes it. */
+/** The Diff tab: the changes that post-rendering makes to the manifests. */
 
 import { button, h } from "../dom";
-import { Comparison } from "../editor/comparison";
+import { DiffView } from "../editor/diff";
 import { download } from "../files";
 import type { Context } from "../page/context";
 import type { Preview } from "../page/preview";
-import { copyButton } from "./parts";
+import { copyButton } from "./components";
 import type { Tab, TabView } from "./tab";
 
-export const changes: Tab = { id: "changes", title: "tabDiff", mode: "post-render", make: (context) => new Changes(context) };
+export const changes: Tab = { id: "changes", title: "tabDiff", mode: "post-render", make: (context) => new ChangesView(context) };
 
-class Changes implements TabView {
+class ChangesView implements TabView {
   readonly element: HTMLElement;
   readonly #context: Context;
-  readonly #comparison = new Comparison();
+  readonly #diff = new DiffView();
   readonly #actions: HTMLElement;
-  readonly #said = h("p", { class: "hint" });
+  readonly #hint = h("p", { class: "hint" });
   #output = "";
 
   constructor(context: Context) {
@@ -23,7 +23,7 @@ class Changes implements TabView {
     this.#actions = h("div", { class: "actions" },
       copyButton(context, () => this.#output),
       button(context.t("download"), () => download("post-rendered.yaml", this.#output)));
-    this.element = h("div", { class: "output-text" }, this.#said, this.#actions, this.#comparison.host);
+    this.element = h("div", { class: "output-text" }, this.#hint, this.#actions, this.#diff.host);
   }
 
   show(preview: Preview): void {
@@ -32,11 +32,11 @@ class Changes implements TabView {
     const { before, changed } = preview.result;
     this.#output = changed?.output ?? before;
     this.#actions.hidden = changed === null;
-    this.#said.textContent = t(changed === null ? "changesImpossible" : this.#output === before ? "changesNone" : "changesHelp");
-    this.#comparison.show(before, this.#output, t("tabDiff"));
+    this.#hint.textContent = t(changed === null ? "changesImpossible" : this.#output === before ? "changesNone" : "changesHelp");
+    this.#diff.show(before, this.#output, t("tabDiff"));
   }
 
   destroy(): void {
-    this.#comparison.destroy();
+    this.#diff.destroy();
   }
 }

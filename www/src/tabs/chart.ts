@@ -1,27 +1,27 @@
-/** The Helm chart as the archive that Helm takes: a part of its own, loaded when somebody asks. */
+/** Packages the Helm chart as a .tgz archive. This chunk is loaded on demand. */
 
 import { gzipSync, strToU8 } from "fflate";
 
 const FILES = import.meta.glob<string>("../../../charts/rocketmq/**", { query: "?raw", import: "default", eager: true });
-const BLOCK = 512;
+const BLOCK_SIZE = 512;
 
 export function archive(): Uint8Array<ArrayBuffer> {
   const files = Object.entries(FILES).map(([path, text]) => ({ name: path.replace(/^.*?charts\//, ""), bytes: strToU8(text) }));
-  const room = (bytes: Uint8Array) => BLOCK + Math.ceil(bytes.length / BLOCK) * BLOCK;
+  const entrySize = (bytes: Uint8Array) => BLOCK_SIZE + Math.ceil(bytes.length / BLOCK_SIZE) * BLOCK_SIZE;
   // Two empty blocks end a tar file.
-  const tar = new Uint8Array(files.reduce((sum, { bytes }) => sum + room(bytes), 2 * BLOCK));
-  let at = 0;
+  const tar = new Uint8Array(files.reduce((sum, { bytes }) => sum + entrySize(bytes), 2 * BLOCK_SIZE));
+  let offset = 0;
   for (const { name, bytes } of files) {
-    tar.set(header(name, bytes.length), at);
-    tar.set(bytes, at + BLOCK);
-    at += room(bytes);
+    tar.set(header(name, bytes.length), offset);
+    tar.set(bytes, offset + BLOCK_SIZE);
+    offset += entrySize(bytes);
   }
   return gzipSync(tar, { level: 9, mtime: 0 }) as Uint8Array<ArrayBuffer>;
 }
 
-/** Returns the ustar header of a plain file. */
+/** Returns the ustar header of a regular file. */
 function header(name: string, size: number): Uint8Array {
-  const block = new Uint8Array(BLOCK);
+  const block = new Uint8Array(BLOCK_SIZE);
   const octal = (number: number, digits: number) => `${number.toString(8).padStart(digits, "0")}\0`;
   const [mode, owner, time, blankSum] = [octal(0o644, 7), octal(0, 7), octal(0, 11), " ".repeat(8)];
   block.set(strToU8(name));

@@ -1,36 +1,36 @@
-/** What is wrong with manifests, the worst first, each with a way to its line; and a way to what `rmq` mends. */
+/** Lists the findings of manifests by severity, with links to their lines and to the Diff tab. */
 
 import { button, h, prose } from "../dom";
 import type { Finding } from "../engine/protocol";
-import { note } from "../notes/note";
+import { renderNote } from "../notes/note";
 import { reveal, type Context } from "../page/context";
-import type { Result } from "../page/preview";
-import { command } from "./parts";
+import type { PreviewResult } from "../page/preview";
+import { commandBlock } from "./components";
 
-type Stream = Extract<Result, { kind: "stream" }>;
+type PostRenderPreview = Extract<PreviewResult, { kind: "stream" }>;
 
-const ORDER: readonly Finding["severity"][] = ["error", "warning", "info"];
+const SEVERITY_ORDER: readonly Finding["severity"][] = ["error", "warning", "info"];
 
-/** What makes manifests of the files of a tool. */
+/** For each tool, a hint and the command that renders its input to manifests. */
 const TOOLS = {
   helm: ["needsHelm", "helm template RELEASE CHART -f values.yaml"],
   kustomize: ["needsKustomize", "kubectl kustomize ."],
 } as const;
 
-/** Returns a note for each finding, or what silence means. */
-export function findings(context: Context, found: readonly Finding[], { before, linted, changed }: Stream): HTMLElement[] {
+/** Returns a note for each finding. Without findings, says whether anything was checked. */
+export function renderFindings(context: Context, findings: readonly Finding[], { before, linted, changed }: PostRenderPreview): HTMLElement[] {
   const { t, store } = context;
-  const notes = ORDER.flatMap((severity) => found.filter((finding) => finding.severity === severity)).map((finding) => {
-    const made = note(context, finding);
+  const notes = SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {
+    const note = renderNote(context, finding);
     const { line } = finding;
-    if (line !== undefined) made.querySelector(".do")?.prepend(button(t("goTo", line), () => reveal(context, finding), { class: "link" }));
-    return made;
+    if (line !== undefined) note.querySelector(".do")?.prepend(button(t("goTo", line), () => reveal(context, finding), { class: "link" }));
+    return note;
   });
-  if (linted.tool != null) return [...notes, h("p", {}, t(TOOLS[linted.tool][0])), command(context, TOOLS[linted.tool][1])];
-  const isMended = changed !== null && changed.output !== before;
+  if (linted.tool != null) return [...notes, h("p", {}, t(TOOLS[linted.tool][0])), commandBlock(context, TOOLS[linted.tool][1])];
+  const isChanged = changed !== null && changed.output !== before;
   return [
-    ...(isMended ? [button(t("seeChanges"), () => store.update({ tab: "changes" }), { class: "link" })] : []),
-    ...(linted.unseen ?? []).map((what) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...prose(what))),
-    ...(notes.length > 0 ? notes : [h("p", {}, t(linted.seen === 0 ? "noRocketmq" : "noFaults"))]),
+    ...(isChanged ? [button(t("seeChanges"), () => store.update({ tab: "changes" }), { class: "link" })] : []),
+    ...(linted.unseen ?? []).map((reason) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...prose(reason))),
+    ...(notes.length > 0 ? notes : [h("p", {}, t(linted.seen === 0 ? "noRocketmq" : "lintClean"))]),
   ];
 }

@@ -3,8 +3,8 @@
 import { h, prose } from "../dom";
 import type { MessageKey } from "../i18n/index";
 import type { Context } from "../page/context";
-import { modal } from "../rules/dialog";
-import { command } from "./parts";
+import { showModal } from "../rules/dialog";
+import { commandBlock } from "./components";
 
 const STEPS: readonly (readonly [MessageKey, string])[] = [
   ["getPlugins", "cargo xtask install\nkubectl rmq version"],
@@ -13,8 +13,8 @@ const STEPS: readonly (readonly [MessageKey, string])[] = [
   ["getNativeHelm", "mkdir -p ~/.local/share/rmq/helm4\ncp -R packaging/helm-4 ~/.local/share/rmq/helm4"],
 ];
 
-export function showHowToGet(context: Context): void {
+export function showInstallDialog(context: Context): void {
   const { t } = context;
-  const steps = STEPS.flatMap(([about, text]) => [h("p", {}, ...prose(t(about))), command(context, text)]);
-  modal(context, t("whereToGet"), h("div", {}, h("h2", {}, t("whereToGet")), h("p", {}, ...prose(t("getCheckout"))), ...steps));
+  const steps = STEPS.flatMap(([description, text]) => [h("p", {}, ...prose(t(description))), commandBlock(context, text)]);
+  showModal(context, t("whereToGet"), h("div", {}, h("h2", {}, t("whereToGet")), h("p", {}, ...prose(t("getCheckout"))), ...steps));
 }

@@ -1,4 +1,4 @@
-/** Every tab, in its order. A new one is a file and a line here. */
+/** All tabs, in display order. To add a tab, create its file and list it here. */
 
 import { changes } from "./changes";
 import { connect } from "./connect";

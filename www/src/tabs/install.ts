@@ -1,37 +1,37 @@
-/** Everything that brings the cluster to Kubernetes, with the tool that the reader has. */
+/** The Install tab: the steps and files that install the cluster with the selected tool. */
 
 import { button, fill, h, prose, toggle } from "../dom";
-import type { Step, Way } from "../engine/protocol";
+import type { InstallStep, InstallMethod } from "../engine/protocol";
 import { download, downloadZip } from "../files";
 import type { MessageKey } from "../i18n/index";
 import { NodesForm } from "../nodes/form";
-import { clusterOf, VALUES, type Context } from "../page/context";
+import { clusterOf, VALUES_FILE, type Context } from "../page/context";
 import type { Preview } from "../page/preview";
-import { showHowToGet } from "./get-rmq";
+import { showInstallDialog } from "./get-rmq";
 import { filesOf } from "./manifests";
-import { command } from "./parts";
+import { commandBlock } from "./components";
 import type { Tab, TabView } from "./tab";
 
 const ID = "install";
 
-export const install: Tab = { id: ID, title: "tabInstall", mode: "cluster", isMain: true, make: (context) => new Install(context) };
+export const install: Tab = { id: ID, title: "tabInstall", mode: "cluster", isMain: true, make: (context) => new InstallView(context) };
 
 const SMOKE_TEST = "smoke-test.yaml";
 
 const APPLICATION = "application.yaml";
 
-/** The files that steps name, and the page makes. */
-const FILES = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
+/** Matches the file names in a step that the page can generate. */
+const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
 
-const PHASES: readonly (readonly [Step["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
+const PHASES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
 
-class Install implements TabView {
+class InstallView implements TabView {
   readonly element = h("div", { class: "sheet" });
   readonly #context: Context;
   readonly #chooser = h("div", { class: "choosers" });
   readonly #steps = h("div", { class: "steps" });
   readonly #nodes: NodesForm;
-  #shown = "";
+  #signature = "";
 
   constructor(context: Context) {
     this.#context = context;
@@ -41,62 +41,62 @@ class Install implements TabView {
 
   async show(preview: Preview): Promise<void> {
     const { engine, store } = this.#context;
-    const { ways = [] } = await engine.ask("commands", { cluster: clusterOf(preview.state) }, "commands");
-    const way = ways.find(({ word }) => word === store.option(ID, "way", "")) ?? ways[0];
-    if (way === undefined) return;
+    const { ways = [] } = await engine.run("commands", { cluster: clusterOf(preview.state) }, "commands");
+    const method = ways.find(({ word }) => word === store.option(ID, "way", "")) ?? ways[0];
+    if (method === undefined) return;
     this.#nodes.show(store.state);
-    this.#offer(ways, way, preview);
-    const signature = JSON.stringify(way);
-    if (signature === this.#shown) return;
-    this.#shown = signature;
-    fill(this.#steps, ...PHASES.map(([phase, title]) => this.#phase(way, phase, title)));
-    this.#steps.dataset["way"] = way.word;
+    this.#renderControls(ways, method, preview);
+    const signature = JSON.stringify(method);
+    if (signature === this.#signature) return;
+    this.#signature = signature;
+    fill(this.#steps, ...PHASES.map(([phase, title]) => this.#phase(method, phase, title)));
+    this.#steps.dataset["way"] = method.word;
   }
 
-  #offer(ways: readonly Way[], way: Way, { result }: Preview): void {
+  #renderControls(ways: readonly InstallMethod[], method: InstallMethod, { result }: Preview): void {
     const { t, store } = this.#context;
     const options = ways.map(({ word, title }) => ({ value: word, label: title }));
     const files = () => (result?.kind === "manifests" ? filesOf(result) : []);
-    fill(this.#chooser, toggle(t("tool"), options, way.word, (word) => store.setOption(ID, "way", word)),
+    fill(this.#chooser, toggle(t("tool"), options, method.word, (name) => store.setOption(ID, "way", name)),
       button(t("downloadZip"), () => downloadZip("manifests.zip", files())));
   }
 
-  #phase(way: Way, phase: Step["phase"], title: MessageKey): HTMLElement | null {
-    const steps = way.steps.filter((step) => step.phase === phase);
+  #phase(method: InstallMethod, phase: InstallStep["phase"], title: MessageKey): HTMLElement | null {
+    const steps = method.steps.filter((step) => step.phase === phase);
     if (steps.length === 0) return null;
-    const start = way.steps.findIndex((step) => step.phase === phase) + 1;
+    const start = method.steps.findIndex((step) => step.phase === phase) + 1;
     return h("section", { "data-phase": phase }, h("h2", {}, this.#context.t(title)),
-      h("ol", { start }, ...steps.map((step) => this.#step(way, step))));
+      h("ol", { start }, ...steps.map((step) => this.#step(method, step))));
   }
 
-  #step(way: Way, step: Step): HTMLElement {
+  #step(method: InstallMethod, step: InstallStep): HTMLElement {
     const isChinese = this.#context.language === "zh";
-    const end = step.text === "" ? (isChinese ? "。" : ".") : isChinese ? "：" : ":";
+    const punctuation = step.text === "" ? (isChinese ? "。" : ".") : isChinese ? "：" : ":";
     const { t } = this.#context;
     const machines = (step.machines ?? []).flatMap(({ node, text }) => [
-      h("p", { class: "quiet" }, node === null ? t("onEveryNode") : t("onNode", node)), command(this.#context, text.trimEnd())]);
-    const commands = machines.length > 0 ? machines : step.text === "" ? [] : [command(this.#context, step.text)];
-    return h("li", {}, h("p", {}, ...prose((isChinese ? step.aboutZh : step.about) + end)), this.#files(way, step), ...commands);
+      h("p", { class: "quiet" }, node === null ? t("onEveryNode") : t("onNode", node)), commandBlock(this.#context, text.trimEnd())]);
+    const commands = machines.length > 0 ? machines : step.text === "" ? [] : [commandBlock(this.#context, step.text)];
+    return h("li", {}, h("p", {}, ...prose((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
   }
 
   /** Offers each file at the first step that needs it. */
-  #files(way: Way, step: Step): HTMLElement {
+  #downloadButtons(method: InstallMethod, step: InstallStep): HTMLElement {
     const { t } = this.#context;
-    const named = ({ about, text }: Step): string[] => (about.includes(APPLICATION) ? about : text).match(FILES) ?? [];
-    const fresh = [...new Set(named(step))].filter((name) => way.steps.find((one) => named(one).includes(name)) === step);
+    const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(APPLICATION) ? about : text).match(FILE_NAME_PATTERN) ?? [];
+    const firstUsed = [...new Set(filesIn(step))].filter((name) => method.steps.find((other) => filesIn(other).includes(name)) === step);
     return h("div", { class: "actions" },
-      ...fresh.map((file) => button(`${t("download")} ${file}`, () => void this.#save(file, step))),
-      step.text.includes("--post-renderer ") && button(t("whereToGet"), () => showHowToGet(this.#context), { class: "link", "aria-haspopup": "dialog" }));
+      ...firstUsed.map((file) => button(`${t("download")} ${file}`, () => void this.#download(file, step))),
+      step.text.includes("--post-renderer ") && button(t("whereToGet"), () => showInstallDialog(this.#context), { class: "link", "aria-haspopup": "dialog" }));
   }
 
-  async #save(file: string, step: Step): Promise<void> {
+  async #download(file: string, step: InstallStep): Promise<void> {
     const { engine, store } = this.#context;
     const cluster = clusterOf(store.state);
-    if (file === VALUES) return download(file, store.state.values);
+    if (file === VALUES_FILE) return download(file, store.state.values);
     if (file === APPLICATION) return download(file, step.text);
     if (file.endsWith(".tgz")) return download(file, (await import("./chart")).archive(), "application/gzip");
     const only = file === SMOKE_TEST ? ["smoke-test"] : [];
-    const { output } = await engine.ask("render", { cluster, only }, file);
+    const { output } = await engine.run("render", { cluster, only }, file);
     if (output !== undefined) download(file, output);
   }
 }

@@ -1,13 +1,13 @@
-/** The manifests: a list of the objects by component, and the text of one of them or of all. */
+/** The Manifests tab: the objects grouped by component, and the YAML of one object or of all. */
 
 import { button, fill, h, icon, prose, uniqueId } from "../dom";
 import { Viewer } from "../editor/viewer";
-import type { Reason, Rendered } from "../engine/protocol";
+import type { Rationale, RenderedObject } from "../engine/protocol";
 import { download } from "../files";
 import { clusterOf, type Context } from "../page/context";
-import type { Preview, Result } from "../page/preview";
-import { open } from "../rules/dialog";
-import { copyButton } from "./parts";
+import type { Preview, PreviewResult } from "../page/preview";
+import { openRuleDialog } from "../rules/dialog";
+import { copyButton } from "./components";
 import type { Tab, TabView } from "./tab";
 
 const ID = "manifests";
@@ -17,29 +17,29 @@ export const manifests: Tab = {
   title: "tabManifests",
   mode: "cluster",
   count: ({ result }) => (result?.kind === "manifests" ? result.objects.length : null),
-  make: (context) => new Manifests(context),
+  make: (context) => new ManifestsView(context),
 };
 
-type Stream = Extract<Result, { kind: "manifests" }>;
+type RenderResult = Extract<PreviewResult, { kind: "manifests" }>;
 
-class Manifests implements TabView {
+class ManifestsView implements TabView {
   readonly element: HTMLElement;
   readonly #context: Context;
   readonly #viewer = new Viewer();
   readonly #tree = h("div", { class: "tree" });
   readonly #count = h("p", { class: "quiet" });
   readonly #filter: HTMLInputElement;
-  #stream: Stream | null = null;
+  #result: RenderResult | null = null;
   #signature = "";
 
   constructor(context: Context) {
     this.#context = context;
     const { t } = context;
     const id = uniqueId("filter");
-    this.#filter = h("input", { id, type: "search", on: { input: () => this.#listAnew() } });
+    this.#filter = h("input", { id, type: "search", on: { input: () => this.#renderList() } });
     const actions = h("div", { class: "actions" },
       copyButton(context, () => this.#viewer.text),
-      button(t("download"), () => this.#save()),
+      button(t("download"), () => this.#download()),
     );
     const side = h("div", { class: "side" },
       h("label", { class: "choice", for: id }, t("filter")), this.#filter, this.#count, this.#tree);
@@ -48,13 +48,13 @@ class Manifests implements TabView {
 
   async show(preview: Preview): Promise<void> {
     if (preview.result?.kind !== "manifests") return;
-    this.#stream = preview.result;
+    this.#result = preview.result;
     const signature = preview.result.objects.map((object) => `${object.kind}/${object.name}`).join("\n");
     if (signature !== this.#signature) {
       this.#signature = signature;
-      this.#listAnew();
+      this.#renderList();
     }
-    this.#showChosen();
+    this.#showSelected();
     await this.#explain(preview);
   }
 
@@ -62,94 +62,94 @@ class Manifests implements TabView {
     this.#viewer.destroy();
   }
 
-  get #chosen(): string {
+  get #selected(): string {
     return this.#context.store.option(ID, "object", "");
   }
 
-  #listAnew(): void {
+  #renderList(): void {
     const { t } = this.#context;
-    const objects = this.#stream?.objects ?? [];
-    const wanted = this.#filter.value.toLowerCase();
-    const shown = objects.filter((object) => `${object.kind}/${object.name} ${object.component}`.toLowerCase().includes(wanted));
-    this.#count.textContent = t("objects", shown.length);
-    const all = wanted === "" ? [this.#row("", t("allObjects"))] : [];
-    const groups = [...byComponent(shown)].map(([title, members]) => this.#group(title, members));
-    fill(this.#tree, ...all, ...groups, shown.length === 0 ? h("p", {}, t("filterNone")) : null);
+    const objects = this.#result?.objects ?? [];
+    const query = this.#filter.value.toLowerCase();
+    const matching = objects.filter((object) => `${object.kind}/${object.name} ${object.component}`.toLowerCase().includes(query));
+    this.#count.textContent = t("objects", matching.length);
+    const all = query === "" ? [this.#row("", t("allObjects"))] : [];
+    const groups = [...groupByComponent(matching)].map(([title, members]) => this.#group(title, members));
+    fill(this.#tree, ...all, ...groups, matching.length === 0 ? h("p", {}, t("filterNone")) : null);
   }
 
-  #group(title: string, objects: readonly Rendered[]): HTMLElement {
+  #group(title: string, objects: readonly RenderedObject[]): HTMLElement {
     const rows = objects.map((object) => h("li", {}, this.#row(keyOf(object), object.name, object.kind)));
     return h("details", { open: true }, h("summary", {}, title === "shared" ? this.#context.t("shared") : title), h("ul", {}, ...rows));
   }
 
   #row(key: string, name: string, kind = ""): HTMLElement {
     const label = [h("span", { class: "kind" }, kind), " ", name];
-    const row = h("button", { type: "button", class: "row", "data-key": key, on: { click: () => this.#choose(key) } }, ...label);
-    if (key === this.#chosen) row.setAttribute("aria-current", "true");
+    const row = h("button", { type: "button", class: "row", "data-key": key, on: { click: () => this.#select(key) } }, ...label);
+    if (key === this.#selected) row.setAttribute("aria-current", "true");
     return row;
   }
 
-  #choose(key: string): void {
+  #select(key: string): void {
     this.#context.store.setOption(ID, "object", key);
-    // The text follows with the next showing of the tab.
+    // The viewer is updated by the next call of `show`, which the changed option triggers.
     for (const row of this.#tree.querySelectorAll<HTMLElement>(".row")) {
       if (row.dataset["key"] === key) row.setAttribute("aria-current", "true");
       else row.removeAttribute("aria-current");
     }
   }
 
-  #showChosen(): void {
-    if (this.#stream === null) return;
+  #showSelected(): void {
+    if (this.#result === null) return;
     const { t } = this.#context;
-    const object = this.#stream.objects.find((one) => keyOf(one) === this.#chosen);
-    const text = object === undefined ? this.#stream.output : this.#stream.output.slice(object.from, object.to);
+    const object = this.#result.objects.find((candidate) => keyOf(candidate) === this.#selected);
+    const text = object === undefined ? this.#result.output : this.#result.output.slice(object.from, object.to);
     this.#viewer.show(text, t("manifestLabel", object === undefined ? t("allObjects") : keyOf(object)));
   }
 
-  /** Says under the lines of the open object why they are as they are. */
+  /** Annotates the lines of the selected object with the reasons for its settings. */
   async #explain(preview: Preview): Promise<void> {
     const { language, engine } = this.#context;
-    const object = this.#stream?.objects.find((one) => keyOf(one) === this.#chosen);
-    if (this.#stream === null || object === undefined) return this.#viewer.explain([]);
-    const { reasons = [] } = await engine.ask("reasons", { cluster: clusterOf(preview.state), object: keyOf(object) }, ID).catch(() => ({ reasons: [] }));
-    // Another object may be open by now.
-    if (keyOf(object) !== this.#chosen) return;
-    // The document in the viewer begins with the line that separates it and the name of its template.
-    const head = this.#viewer.text.indexOf("\n", this.#viewer.text.indexOf("\n") + 1) + 1;
+    const object = this.#result?.objects.find((candidate) => keyOf(candidate) === this.#selected);
+    if (this.#result === null || object === undefined) return this.#viewer.explain([]);
+    const { reasons = [] } = await engine.run("reasons", { cluster: clusterOf(preview.state), object: keyOf(object) }, ID).catch(() => ({ reasons: [] }));
+    // The selection may have changed during the request.
+    if (keyOf(object) !== this.#selected) return;
+    // Skip the first two lines in the viewer: the document separator and the comment that names the template.
+    const headerLength = this.#viewer.text.indexOf("\n", this.#viewer.text.indexOf("\n") + 1) + 1;
     this.#viewer.explain(reasons.map((reason) => ({
-      at: head + reason.from,
+      at: headerLength + reason.from,
       key: `${language} ${reason.text}`,
-      make: () => this.#reason(reason),
+      make: () => this.#renderRationale(reason),
     })));
   }
 
-  #reason({ text, textZh, rule }: Reason): HTMLElement {
+  #renderRationale({ text, textZh, rule }: Rationale): HTMLElement {
     const { t, language } = this.#context;
-    const why = rule === undefined ? null : button(rule, () => void open(this.#context, rule), { "aria-haspopup": "dialog", title: t("rulePage", rule) });
-    return h("article", { class: "note info short" }, icon("info"), h("p", {}, ...prose(language === "zh" ? textZh : text)), h("div", { class: "do" }, why));
+    const ruleButton = rule === undefined ? null : button(rule, () => void openRuleDialog(this.#context, rule), { "aria-haspopup": "dialog", title: t("rulePage", rule) });
+    return h("article", { class: "note info short" }, icon("info"), h("p", {}, ...prose(language === "zh" ? textZh : text)), h("div", { class: "do" }, ruleButton));
   }
 
-  #save(): void {
-    const object = this.#stream?.objects.find((one) => keyOf(one) === this.#chosen);
-    download(object === undefined ? "manifests.yaml" : fileOf(object), this.#viewer.text);
+  #download(): void {
+    const object = this.#result?.objects.find((candidate) => keyOf(candidate) === this.#selected);
+    download(object === undefined ? "manifests.yaml" : fileNameOf(object), this.#viewer.text);
   }
 }
 
-/** Returns each object as a file of its own. */
-export function filesOf({ objects, output }: Stream): { name: string; text: string }[] {
-  return objects.map((object) => ({ name: fileOf(object), text: output.slice(object.from, object.to) }));
+/** Returns one file for each object. */
+export function filesOf({ objects, output }: RenderResult): { name: string; text: string }[] {
+  return objects.map((object) => ({ name: fileNameOf(object), text: output.slice(object.from, object.to) }));
 }
 
-function keyOf(object: Rendered): string {
+function keyOf(object: RenderedObject): string {
   return `${object.kind}/${object.name}`;
 }
 
-function fileOf(object: Rendered): string {
+function fileNameOf(object: RenderedObject): string {
   return `${object.kind.toLowerCase()}-${object.name}.yaml`;
 }
 
-function byComponent(objects: readonly Rendered[]): Map<string, Rendered[]> {
-  const groups = new Map<string, Rendered[]>();
+function groupByComponent(objects: readonly RenderedObject[]): Map<string, RenderedObject[]> {
+  const groups = new Map<string, RenderedObject[]>();
   for (const object of objects) {
     const title = object.group === undefined || object.group === 0 ? object.component : `${object.component}-g${object.group}`;
     const members = groups.get(title);

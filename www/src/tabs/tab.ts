@@ -1,4 +1,4 @@
-/** What a tab is. */
+/** The interfaces that each result tab implements. */
 
 import type { MessageKey } from "../i18n/index";
 import type { Context } from "../page/context";
@@ -9,16 +9,16 @@ export interface Tab {
   id: string;
   title: MessageKey;
   mode: Mode | "both";
-  /** Whether it is what the others lead to: it stands apart, and needs values without an error. */
+  /** Whether the tab is styled as the primary action. */
   isMain?: boolean;
-  /** How many things it shows. */
+  /** The number to show next to the tab's title. */
   count?(preview: Preview): number | null;
   make(context: Context): TabView;
 }
 
 export interface TabView {
   element: HTMLElement;
-  /** Shows a preview that has a result; done when the page shows it. */
+  /** Shows a preview that has a result. Resolves when the view is up to date. */
   show(preview: Preview): void | Promise<void>;
   destroy?(): void;
 }

@@ -1,7 +1,7 @@
 /** What the CoreDNS tab shows for values that need no DNS entries: the reason, and a button that switches to names. */
 
 import { button, fill, h, prose } from "../../dom";
-import { adjust, type Adjustment } from "../../editor/adjust";
+import { applyEdits, type ValueEdit } from "../../editor/edits";
 import type { MessageKey } from "../../i18n/index";
 import { exampleNodes, type Node } from "../../nodes/examples";
 import type { Context } from "../../page/context";
@@ -18,24 +18,24 @@ interface Values {
 const DEFAULT_REPLICAS = 3;
 const FIRST_NODE_PORT = 30000;
 
-export class NoNames {
+export class NoNamesView {
   readonly element: HTMLElement;
   readonly #context: Context;
-  readonly #why = h("p", {});
+  readonly #reason = h("p", {});
   readonly #failure = h("p", { class: "bad", role: "alert" });
 
   constructor(context: Context) {
     this.#context = context;
     const { t } = context;
-    const advertise = async () => fill(this.#failure, ...prose((await adjust(context, toNames)) ?? ""));
+    const advertise = async () => fill(this.#failure, ...prose((await applyEdits(context, editsToAdvertiseNames)) ?? ""));
     this.element = h("div", { class: "sheet no-names" },
-      h("h2", {}, t("dnsNone")), this.#why, h("p", {}, t("dnsNames")),
+      h("h2", {}, t("dnsNone")), this.#reason, h("p", {}, t("dnsNames")),
       button(t("dnsSwitch"), () => void advertise(), { class: "main" }), h("p", { class: "quiet" }, ...prose(t("dnsSwitchHelp"))), this.#failure);
   }
 
   async show(values: string): Promise<void> {
-    const { tree } = await this.#context.engine.ask("given", { text: values }, "no names");
-    fill(this.#why, ...prose(this.#context.t(reasonOf((tree ?? {}) as Values))));
+    const { tree } = await this.#context.engine.run("given", { text: values }, "no names");
+    fill(this.#reason, ...prose(this.#context.t(reasonOf((tree ?? {}) as Values))));
     fill(this.#failure);
   }
 }
@@ -48,11 +48,11 @@ function reasonOf({ external }: Values): MessageKey {
 }
 
 /** Advertised names need node ports, and a node with an address for each replica. */
-function toNames(tree: unknown, defaults: [string, unknown][]): Adjustment[] {
+function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): ValueEdit[] {
   const values = tree as Values;
   const { nodes, external, broker } = values;
   const replicas = broker?.replicas ?? Number(new Map(defaults).get("broker.replicas") ?? DEFAULT_REPLICAS);
-  const missing = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): Adjustment[] => {
+  const missing = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): ValueEdit[] => {
     const listed = nodes?.[index];
     if (listed === undefined) return [{ path: ["nodes", index], value: example }];
     return (listed.address ?? "") === "" ? [{ path: ["nodes", index, "address"], value: example.address }] : [];
@@ -62,12 +62,12 @@ function toNames(tree: unknown, defaults: [string, unknown][]): Adjustment[] {
     ...missing,
     { path: ["external"], value: { type: "nodePort", advertise: "name" } },
     ...(isPortTooLow ? [{ path: ["broker", "port"] }] : []),
-    ...unusedBalancers(values),
+    ...removeUnusedLoadBalancers(values),
   ];
 }
 
 /** Removes the load balancer settings of brokers and name servers. Proxies and the console keep theirs. */
-function unusedBalancers({ external, proxy, console }: Values): Adjustment[] {
+function removeUnusedLoadBalancers({ external, proxy, console }: Values): ValueEdit[] {
   const path = ["external", "loadBalancer"];
   if (proxy?.service !== "LoadBalancer" && console?.service !== "LoadBalancer") return [{ path }];
   const services = Object.keys(external?.loadBalancer?.addresses ?? {});

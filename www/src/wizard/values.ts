@@ -1,8 +1,8 @@
-/** The values that the answers to the questions lead to. */
+/** Generates values from the wizard's answers. */
 
 import type { Translate } from "../i18n/index";
 import { exampleNodes } from "../nodes/examples";
-import { QUESTIONS, settled, type Answers } from "./questions";
+import { QUESTIONS, applyConstraints, type Answers } from "./questions";
 
 /** One line of YAML, or false to leave it out. */
 type Line = string | false;
@@ -10,23 +10,23 @@ type Line = string | false;
 const PROXY_SERVICES = { inside: "ClusterIP", nodes: "NodePort", balancers: "LoadBalancer" };
 
 /** Returns the text of the values, with the answers as a comment at the top. */
-export function valuesFor(given: Answers, t: Translate): string {
-  const answers = settled(given);
-  const head = QUESTIONS.flatMap(({ id, title, answers: offered }) =>
-    offered.flatMap(({ value, label }) => (value === answers[id] ? [`# ${t(title)} ${t(label)}`] : [])));
+export function generateValues(selected: Answers, t: Translate): string {
+  const answers = applyConstraints(selected);
+  const header = QUESTIONS.flatMap(({ id, title, answers: options }) =>
+    options.flatMap(({ value, label }) => (value === answers[id] ? [`# ${t(title)} ${t(label)}`] : [])));
   const sections = [
     // Both are pinned, because a later rmq can have other defaults.
-    [...head, `mode: ${answers.loss === "no" ? "controller" : "standalone"}`, "version: 5.5.0"],
+    [...header, `mode: ${answers.loss === "no" ? "controller" : "standalone"}`, "version: 5.5.0"],
     nodes(answers, t), external(answers, t), broker(answers), proxy(answers, t), accounts(answers), trial(answers),
   ];
-  const texts = sections.map((lines) => lines.filter((line) => line !== false).map((line) => `${line}\n`).join(""));
-  return texts.filter((text) => text !== "").join("\n");
+  const blocks = sections.map((lines) => lines.filter((line) => line !== false).map((line) => `${line}\n`).join(""));
+  return blocks.filter((text) => text !== "").join("\n");
 }
 
 function nodes({ loss, clients, data }: Answers, t: Translate): Line[] {
   if (data !== "local") return [];
   const entries = exampleNodes(loss === "no" ? 3 : 1).flatMap(({ name, address }): Line[] => [`- name: ${name}`, clients === "nodes" && `  address: ${address}`]);
-  return [`# ${t("openingNodes")}`, "nodes:", ...entries];
+  return [`# ${t("commentNodes")}`, "nodes:", ...entries];
 }
 
 function external({ clients, domain }: Answers, t: Translate): Line[] {
@@ -34,7 +34,7 @@ function external({ clients, domain }: Answers, t: Translate): Line[] {
   if (clients === "nodes") return ["external:", "  type: nodePort", "  advertise: address"];
   const name = domain.trim();
   const scalar = /^[a-z][a-z\d-]*(\.[a-z\d-]+)+$/.test(name) ? name : JSON.stringify(name);
-  return ["external:", "  type: loadBalancer", name !== "" && `  # ${t("answeredDomain")}`, name !== "" && `  domain: ${scalar}`];
+  return ["external:", "  type: loadBalancer", name !== "" && `  # ${t("commentDomain")}`, name !== "" && `  domain: ${scalar}`];
 }
 
 function broker({ loss, data }: Answers): Line[] {
@@ -48,20 +48,20 @@ function broker({ loss, data }: Answers): Line[] {
 function proxy({ loss, clients, library }: Answers, t: Translate): Line[] {
   if (library === "classic") return [];
   return [
-    clients === "nodes" && loss === "no" && `# ${t("answeredProxy")}`,
+    clients === "nodes" && loss === "no" && `# ${t("commentProxy")}`,
     "proxy:", "  enabled: true", `  service: ${PROXY_SERVICES[clients]}`, loss === "trial" && "  replicas: 1",
   ];
 }
 
-function accounts({ accounts: wanted }: Answers): Line[] {
-  if (wanted === "no") return [];
+function accounts({ accounts: enabled }: Answers): Line[] {
+  if (enabled === "no") return [];
   return [
     "acl:", "  enabled: true", "  adminSecret: rocketmq-admin", "  users:", "  - name: orders", "    secret: orders-account", "    rules:",
     "    - topic: orders", '    - group: "*"', "      allow: sub", "", "networkPolicy:", "  enabled: true",
   ];
 }
 
-/** Two name servers are the fewest without a warning (RMQ201), and they can share the machine. */
+/** Two name servers are the minimum that avoids RMQ201, and they can share a node. */
 function trial({ loss }: Answers): Line[] {
   return loss === "trial" ? ["namesrv:", "  replicas: 2", "  jvm: {heap: 128Mi}", "", "console:", "  enabled: false"] : [];
 }

@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
-import { fresh, paste, tab, textOf, values, waitFor } from "./user.mjs";
+import { waitForResult, paste, openTab, editorText, readValues, waitFor } from "./user.mjs";
 
 /** Asserts that a line of the panel is inside the viewport, without scrolling. */
-async function isOnScreen(page, text) {
+async function assertInViewport(page, text) {
   const { y, height } = await page.locator("#panel .cm-line", { hasText: text }).first().boundingBox();
   assert.ok(y >= 0 && y + height <= page.viewportSize().height, `${text} is at ${y} px`);
 }
@@ -17,14 +17,14 @@ export const tests = {
     const { url } = await serve();
     for (const [locale, width, height] of [["en-US", 1440, 900], ["en-US", 390, 844], ["zh-CN", 1440, 900], ["zh-CN", 390, 844]]) {
       const { page, close } = await open(url, { locale, viewport: { width, height } });
-      await fresh(page);
-      await isOnScreen(page, "kind: ServiceAccount");
+      await waitForResult(page);
+      await assertInViewport(page, "kind: ServiceAccount");
       assert.equal(await page.locator(".strip button").count(), 0, "the opening example has findings");
       assert.equal(await page.locator(".box textarea").isVisible(), width === 1440);
       assert.ok(await page.getByRole("tablist").evaluate((list) => list.scrollWidth <= list.clientWidth), "the tabs do not fit");
       await shot(page, `opening-${locale}-${width}`);
-      await tab(page, "CoreDNS");
-      await isOnScreen(page, "192.168.1.178 rocketmq-broker-2");
+      await openTab(page, "CoreDNS");
+      await assertInViewport(page, "192.168.1.178 rocketmq-broker-2");
       await shot(page, `snippet-${locale}-${width}`);
       await close();
     }
@@ -32,21 +32,21 @@ export const tests = {
 
   "the agent's jar is folded, and is part of the text": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await fresh(page);
+    await waitForResult(page);
     const row = page.getByRole("button", { name: /^ConfigMap rocketmq-agent-/ });
     const label = `Manifest of ${await row.getAttribute("data-key")}`;
     await row.click();
-    await fresh(page);
+    await waitForResult(page);
     await page.getByRole("textbox", { name: label }).press("Control+End");
     await page.locator("#panel .cm-line", { hasText: 'rmq-agent.jar: "…"' }).waitFor();
-    const base64 = (await textOf(page, label)).split("rmq-agent.jar: ")[1].replaceAll(/[\s"\\]/g, "");
+    const base64 = (await editorText(page, label)).split("rmq-agent.jar: ")[1].replaceAll(/[\s"\\]/g, "");
     assert.ok(Buffer.from(base64, "base64").equals(readFileSync(join(ROOT, "agent/rmq-agent.jar"))));
   },
 
   "values without names say why, and one button switches to names": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     const example = (name) => readFileSync(join(ROOT, `examples/${name}.yaml`), "utf8");
-    await tab(page, "CoreDNS");
+    await openTab(page, "CoreDNS");
     for (const [text, reason] of [
       [example("minimal"), "their Service names"],
       [example("standalone"), "their Service names"],
@@ -57,29 +57,29 @@ export const tests = {
     ]) {
       await paste(page, "Values as YAML", text);
       await page.locator("#panel").getByText(reason).waitFor();
-      await fresh(page);
+      await waitForResult(page);
       assert.equal(await page.locator("#panel").getByRole("button").count(), 1);
       await page.getByRole("button", { name: "Switch to advertised names" }).click();
-      await waitFor(async () => (await values(page)) !== text, "the edit");
+      await waitFor(async () => (await readValues(page)) !== text, "the edit");
       await page.locator('#panel:not([data-state="pending"])').waitFor();
-      assert.equal(await page.locator(".strip").getAttribute("data-errors"), "0", await values(page));
-      assert.match(await textOf(page, "CoreDNS of the cluster"), /192\.168\.1\.176 rocketmq-broker-0/);
+      assert.equal(await page.locator(".strip").getAttribute("data-errors"), "0", await readValues(page));
+      assert.match(await editorText(page, "CoreDNS of the cluster"), /192\.168\.1\.176 rocketmq-broker-0/);
       assert.deepEqual(await page.locator(".strip button.warning").allTextContents(), text.includes("type: local") ? [] : [" 1 warning"], "only RMQ501 may remain");
     }
   },
 
-  "a link of an earlier version opens with all that it holds": async ({ serve, open }) => {
+  "a link from an earlier version restores its full state": async ({ serve, open }) => {
     const state = {
       mode: "cluster", values: "broker:\n  groups: 2\n", name: "orders", namespace: "shop", stream: "kind: List\n", harden: false,
       tab: "map", view: "yaml", options: { map: { without: "node 2" } },
     };
     const { page } = await open(`${(await serve()).url}#s=${deflateRawSync(JSON.stringify(state)).toString("base64url")}`);
     await page.locator('.map .gone[data-pod="orders-broker-1"]').waitFor();
-    assert.deepEqual([await values(page), await page.getByLabel("Namespace", { exact: true }).inputValue()], [state.values, "shop"]);
-    await tab(page, "Plan");
+    assert.deepEqual([await readValues(page), await page.getByLabel("Namespace", { exact: true }).inputValue()], [state.values, "shop"]);
+    await openTab(page, "Plan");
     await page.getByText("Baseline: the values in the link").waitFor();
     await page.locator("#panel").getByText("Nothing changes.").waitFor();
     await page.getByRole("button", { name: "Your manifests" }).click();
-    assert.deepEqual([await textOf(page, "The stream of manifests"), await page.getByLabel("Harden").isChecked()], [state.stream, false]);
+    assert.deepEqual([await editorText(page, "The stream of manifests"), await page.getByLabel("Harden").isChecked()], [state.stream, false]);
   },
 };

@@ -1,24 +1,24 @@
-// The questions: the values of every combination of answers, checked by the native rmq.
+// The setup wizard: the native rmq checks the values generated for every combination of answers.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { source } from "./source.mjs";
-import { answer, fresh, tab, values } from "./user.mjs";
+import { importSource } from "./source.mjs";
+import { completeWizard, waitForResult, openTab, readValues } from "./user.mjs";
 
 /** Returns every combination of the answers that the form offers. */
-function combinations({ QUESTIONS, FIRST_ANSWERS, settled }) {
-  const all = QUESTIONS.reduce((known, { id, answers }) => known.flatMap((one) => answers.map(({ value }) => ({ ...one, [id]: value }))), [FIRST_ANSWERS]);
-  return all.filter((answers) => settled(answers).data === answers.data);
+function combinations({ QUESTIONS, DEFAULT_ANSWERS, applyConstraints }) {
+  const all = QUESTIONS.reduce((partials, { id, answers }) => partials.flatMap((partial) => answers.map(({ value }) => ({ ...partial, [id]: value }))), [DEFAULT_ANSWERS]);
+  return all.filter((answers) => applyConstraints(answers).data === answers.data);
 }
 
-function checkPromises(rmq, { loss, clients, data, library, accounts }, text) {
+function assertMatchesAnswers(rmq, { loss, clients, data, library, accounts }, text) {
   const run = (...args) => spawnSync(rmq, args, { input: text, encoding: "utf8" }).stdout;
   const json = (command, ...args) => JSON.parse(run(command, "-f", "-", "-o", "json", ...args));
   assert.equal(run("lint", "--message-format", "concise", "-"), "");
   const { items } = json("render");
-  const of = (kind, component) => items.filter((item) => item.kind === kind && item.metadata.labels["app.kubernetes.io/component"] === component);
+  const find = (kind, component) => items.filter((item) => item.kind === kind && item.metadata.labels["app.kubernetes.io/component"] === component);
 
-  const [brokers, ...more] = of("StatefulSet", "broker");
-  assert.deepEqual([brokers.spec.replicas, more.length], [loss === "no" ? 3 : 1, 0]);
+  const [brokers, ...otherGroups] = find("StatefulSet", "broker");
+  assert.deepEqual([brokers.spec.replicas, otherGroups.length], [loss === "no" ? 3 : 1, 0]);
   if (loss === "no") {
     const { sending, messages, cutOff } = json("survives");
     // Proxies on node ports have one address. A comment in the values says so.
@@ -32,7 +32,7 @@ function checkPromises(rmq, { loss, clients, data, library, accounts }, text) {
     assert.equal(run("addresses", "-f", "-", "-o", "svg").match(/data-node=/g).length, 1);
   }
 
-  assert.equal(of("PersistentVolume", "broker").length, data === "local" ? brokers.spec.replicas : 0);
+  assert.equal(find("PersistentVolume", "broker").length, data === "local" ? brokers.spec.replicas : 0);
   assert.equal(brokers.spec.volumeClaimTemplates[0].spec.storageClassName === undefined, data === "claim");
 
   const type = { inside: "ClusterIP", nodes: "NodePort", balancers: "LoadBalancer" }[clients];
@@ -42,19 +42,19 @@ function checkPromises(rmq, { loss, clients, data, library, accounts }, text) {
   assert.equal(verdict, "works");
   assert.equal(grpc != null, library === "any");
 
-  assert.equal(JSON.stringify(of("ConfigMap", "broker")).includes("authorizationEnabled=true"), accounts === "yes");
+  assert.equal(JSON.stringify(find("ConfigMap", "broker")).includes("authorizationEnabled=true"), accounts === "yes");
 }
 
 export const tests = {
-  "every combination keeps its promises, without a finding": async ({ rmq }) => {
-    const [questions, { valuesFor }, { translator }] = await Promise.all(["start/questions.ts", "start/answered.ts", "i18n/index.ts"].map(source));
+  "every combination of answers gives matching manifests and no finding": async ({ rmq }) => {
+    const [questions, { generateValues }, { translator }] = await Promise.all(["wizard/questions.ts", "wizard/values.ts", "i18n/index.ts"].map(importSource));
     const all = combinations(questions);
     assert.equal(all.length, 60);
     for (const answers of all) {
-      const [english, chinese] = ["en", "zh"].map((language) => valuesFor(answers, translator(language)));
+      const [english, chinese] = ["en", "zh"].map((language) => generateValues(answers, translator(language)));
       assert.equal(chinese.replaceAll(/#.*/g, ""), english.replaceAll(/#.*/g, ""));
       try {
-        checkPromises(rmq, answers, english);
+        assertMatchesAnswers(rmq, answers, english);
       } catch (error) {
         throw new Error(`${english}\n${error.stack}`);
       }
@@ -63,26 +63,26 @@ export const tests = {
 
   "the form rules out StorageClass volumes with node ports, takes a domain, and keeps its answers": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    const claim = page.getByLabel("In volumes from the default StorageClass");
-    await answer(page, ["Also external clients, through node ports"]);
-    assert.match(await values(page), /^# Where are messages stored\? On the local disks[^]*type: local/m);
+    const storageClassRadio = page.getByLabel("In volumes from the default StorageClass");
+    await completeWizard(page, ["Also external clients, through node ports"]);
+    assert.match(await readValues(page), /^# Where are messages stored\? On the local disks[^]*type: local/m);
     await page.goBack();
-    assert.deepEqual([await claim.isDisabled(), await page.getByLabel("through node ports").isChecked()], [true, true]);
+    assert.deepEqual([await storageClassRadio.isDisabled(), await page.getByLabel("through node ports").isChecked()], [true, true]);
     await page.getByLabel("through load balancers").check();
-    assert.ok(await claim.isChecked());
+    assert.ok(await storageClassRadio.isChecked());
     await page.getByRole("button", { name: "Show me the cluster" }).click();
     await page.locator(".counts").getByText("The domain is still an example").waitFor();
     await page.goBack();
     await page.getByLabel("ExternalDNS domain").fill("");
     await page.keyboard.press("Enter");
-    await fresh(page);
-    const text = await values(page);
+    await waitForResult(page);
+    const text = await readValues(page);
     assert.match(text, /type: loadBalancer\n$/);
-    await tab(page, "Connect");
+    await openTab(page, "Connect");
     await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
     await page.goBack();
     await page.getByLabel("Try it on one machine").check();
     await page.getByRole("button", { name: "Cancel" }).click();
-    assert.equal(await values(page), text);
+    assert.equal(await readValues(page), text);
   },
 };

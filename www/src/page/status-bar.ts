@@ -1,4 +1,4 @@
-/** The line below an editor: how many findings there are, for eyes and for screen readers, and a way to the next one. */
+/** The status bar below an editor. It shows and announces the finding counts, and links to the next finding. */
 
 import { button, fill, h, icon } from "../dom";
 import type { Editor } from "../editor/editor";
@@ -12,48 +12,48 @@ const SEVERITIES: readonly (readonly [Finding["severity"], MessageKey, MessageKe
   ["info", "oneHint", "hints"],
 ];
 
-export class Strip {
+export class StatusBar {
   readonly element: HTMLElement;
   readonly #counts = h("span", { class: "counts" });
-  readonly #live = h("div", { class: "visually-hidden", role: "status", "aria-live": "polite" });
+  readonly #liveRegion = h("div", { class: "visually-hidden", role: "status", "aria-live": "polite" });
   readonly #context: Context;
   readonly #editor: Editor;
-  #said = "";
+  #announced = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(context: Context, editor: Editor) {
     this.#context = context;
     this.#editor = editor;
-    this.element = h("footer", { class: "strip" }, this.#counts, h("span", { class: "quiet wide-only" }, context.t("nextFinding")), this.#live);
+    this.element = h("footer", { class: "strip" }, this.#counts, h("span", { class: "quiet wide-only" }, context.t("nextFinding")), this.#liveRegion);
   }
 
-  /** `doubt` is why it is too early to say that all is well. */
-  show(findings: readonly Finding[], doubt: MessageKey | null): void {
+  /** If there are no findings, `caveat` is shown instead of "No findings". */
+  show(findings: readonly Finding[], caveat: MessageKey | null): void {
     const { t } = this.#context;
-    const silence = t(doubt ?? "noFindings");
-    const counts = SEVERITIES.map(([severity, one, many]) => {
+    const emptyText = t(caveat ?? "noFindings");
+    const counts = SEVERITIES.map(([severity, singular, plural]) => {
       const count = findings.filter((finding) => finding.severity === severity).length;
-      return { severity, count, text: count === 1 ? t(one) : t(many, count) };
+      return { severity, count, text: count === 1 ? t(singular) : t(plural, count) };
     }).filter(({ count }) => count > 0);
     const next = () => this.#editor.next();
     fill(this.#counts, ...counts.map(({ severity, text }) => {
-      const made = button("", next, { class: `plain ${severity}` });
-      made.append(icon(severity), " ", text);
-      return made;
-    }), counts.length === 0 ? h("span", { class: doubt === null ? "good" : "quiet" }, silence) : null);
+      const element = button("", next, { class: `plain ${severity}` });
+      element.append(icon(severity), " ", text);
+      return element;
+    }), counts.length === 0 ? h("span", { class: caveat === null ? "good" : "quiet" }, emptyText) : null);
     this.element.dataset["errors"] = String(counts.find(({ severity }) => severity === "error")?.count ?? 0);
     const first = findings.find((finding) => finding.severity === "error");
-    const text = counts.length === 0 ? silence : counts.map((one) => one.text).join(", ");
+    const text = counts.length === 0 ? emptyText : counts.map((entry) => entry.text).join(", ");
     this.#announce(first === undefined ? text : `${text}. ${first.message}`);
   }
 
-  /** Says a thing once the typing pauses: a screen reader must not be interrupted at every key. */
+  /** Announces `text` once typing pauses, so that a screen reader is not interrupted at every keystroke. */
   #announce(text: string): void {
     clearTimeout(this.#timer);
-    if (text === this.#said) return;
+    if (text === this.#announced) return;
     this.#timer = setTimeout(() => {
-      this.#said = text;
-      this.#live.textContent = text;
+      this.#announced = text;
+      this.#liveRegion.textContent = text;
     }, 700);
   }
 }

@@ -4,9 +4,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
-import { bring, fresh, paste, tab, TELEPHONE, textOf, values, waitFor } from "./user.mjs";
+import { pasteIntoBox, waitForResult, paste, openTab, PHONE, editorText, readValues, waitFor } from "./user.mjs";
 
-const STREAM = "The stream of manifests";
+const MANIFESTS_LABEL = "The stream of manifests";
 const NAME_SERVER = `---
 apiVersion: v1
 kind: Service
@@ -19,12 +19,12 @@ metadata: {name: namesrv, namespace: mq, labels: {app: namesrv}}
 spec: {containers: [{name: namesrv, image: "apache/rocketmq:5.3.0", command: [sh, mqnamesrv]}]}
 `;
 const read = (path) => readFileSync(join(ROOT, path), "utf8");
-const activeLine = (page) => page.getByRole("textbox", { name: STREAM }).evaluate((editor) => editor.querySelector(".cm-activeLine")?.textContent);
+const activeLine = (page) => page.getByRole("textbox", { name: MANIFESTS_LABEL }).evaluate((editor) => editor.querySelector(".cm-activeLine")?.textContent);
 
 /** Returns to the values, pastes a text into the box, and waits until it is loaded. */
-async function again(page, text) {
+async function loadThroughBox(page, text) {
   await page.getByRole("button", { name: "Cluster", exact: true }).click();
-  await bring(page, text);
+  await pasteIntoBox(page, text);
   await page.locator('#panel:not([data-state="pending"])').waitFor();
 }
 
@@ -51,8 +51,8 @@ metadata: {name: namesrv}
 spec: {containers: [{name: namesrv, image: "apache/rocketmq:5.3.0", command: [sh, mqnamesrv, -c, /nowhere.conf]}]}
 `;
 
-/** Returns a promise with what fulfils it. */
-function closed() {
+/** Returns a promise and its resolve function. */
+function deferred() {
   let resolve;
   const promise = new Promise((done) => (resolve = done));
   return { promise, resolve };
@@ -63,18 +63,18 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await page.getByLabel(/^Have a cluster/).fill("mode: standalone\n");
     await page.getByRole("button", { name: "Load", exact: true }).click();
-    await waitFor(async () => (await values(page)) === "mode: standalone\n", "the typed values");
+    await waitFor(async () => (await readValues(page)) === "mode: standalone\n", "the typed values");
     await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "examples/two-groups.yaml"));
     await page.getByRole("button", { name: /StatefulSet rocketmq-broker-g1/ }).waitFor();
-    await fresh(page);
-    assert.equal(await values(page), read("examples/two-groups.yaml"));
-    // A wrong key makes no other kind of file of them.
-    await again(page, "broker: {groups: 2}\nnamesrv: {replicas: 3}\ndashboard: {enabled: true}\n");
+    await waitForResult(page);
+    assert.equal(await readValues(page), read("examples/two-groups.yaml"));
+    // Values with an unknown key are still detected as values.
+    await loadThroughBox(page, "broker: {groups: 2}\nnamesrv: {replicas: 3}\ndashboard: {enabled: true}\n");
     await page.locator('.values [data-code="RMQ010"]').getByText("Did you mean console?").waitFor();
-    assert.match(await values(page), /^broker:/);
+    assert.match(await readValues(page), /^broker:/);
   },
 
-  "errors of manifests are counted, marked, and stand on the map": async ({ serve, open, shot }) => {
+  "errors in manifests are counted, underlined and shown on the map": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
     await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "tests/data/lint/addresses-inside.yaml"));
     await page.locator("#panel .note.error").first().waitFor();
@@ -86,13 +86,13 @@ export const tests = {
     await shot(page, "faults");
     await page.locator('.map [data-finding="RMQ510"]').first().click();
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the line of the finding");
-    await paste(page, STREAM, read("tests/data/lint/grown.yaml"));
-    await tab(page, "Connect");
+    await paste(page, MANIFESTS_LABEL, read("tests/data/lint/grown.yaml"));
+    await openTab(page, "Connect");
     await page.locator(".verdict").getByText("may work").waitFor();
-    await paste(page, STREAM, read("tests/data/lint/grown.yaml") + NAME_SERVER);
+    await paste(page, MANIFESTS_LABEL, read("tests/data/lint/grown.yaml") + NAME_SERVER);
     await page.locator(".verdict").getByText("errors remain").waitFor();
-    await tab(page, "Map");
-    await paste(page, STREAM, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
+    await openTab(page, "Map");
+    await paste(page, MANIFESTS_LABEL, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
     await page.locator("#panel").getByText("There is no RocketMQ in these manifests").waitFor();
     assert.equal(await page.locator(".good:visible").count(), 0);
   },
@@ -102,89 +102,89 @@ export const tests = {
     await page.getByRole("button", { name: "Your manifests" }).click();
     const compose = "services:\n  broker: {image: apache/rocketmq}\n";
     for (const text of [read("tests/data/lint/grown.yaml"), read("tests/data/lint/quickstart.yaml"), compose, SIDECAR]) {
-      await paste(page, STREAM, text);
-      await fresh(page);
+      await paste(page, MANIFESTS_LABEL, text);
+      await waitForResult(page);
       const { stdout } = spawnSync(rmq, ["lint", "--message-format", "json", "-"], { input: text, encoding: "utf8" });
-      const wanted = stdout.trim().split("\n").map((line) => JSON.parse(line)).map(({ code, line }) => `${code} Go to line ${line}`);
+      const expected = stdout.trim().split("\n").map((line) => JSON.parse(line)).map(({ code, line }) => `${code} Go to line ${line}`);
       const shown = await page.locator("#panel .note").evaluateAll((all) => all.map((note) => `${note.dataset.code} ${note.querySelector(".link").textContent}`));
-      assert.deepEqual(shown.sort(), wanted.sort());
+      assert.deepEqual(shown.sort(), expected.sort());
     }
     await page.locator("#panel .note.error").first().waitFor();
     await page.locator("#panel .unchecked").first().getByText("Not checked").waitFor();
     assert.deepEqual(await page.locator(".map [data-pod]").evaluateAll((all) => all.map(({ dataset }) => dataset.pod.replace(/-0$/, ""))), ["namesrv", "broker"]);
     assert.equal(await page.locator(".map [data-findings]").count(), 2);
     const badge = page.locator(".map [data-findings]").last();
-    const marks = (await badge.getAttribute("data-findings")).split(" ");
-    assert.ok(marks.length > 1 && marks.every((mark) => !mark.startsWith("RMQ331")), `${marks}`);
-    assert.equal(Number(await badge.locator("text").textContent()), marks.length);
-    for (const mark of marks) {
+    const refs = (await badge.getAttribute("data-findings")).split(" ");
+    assert.ok(refs.length > 1 && refs.every((ref) => !ref.startsWith("RMQ331")), `${refs}`);
+    assert.equal(Number(await badge.locator("text").textContent()), refs.length);
+    for (const ref of refs) {
       await badge.click();
-      assert.equal(await activeLine(page), SIDECAR.split("\n")[mark.split(":")[1] - 1]);
+      assert.equal(await activeLine(page), SIDECAR.split("\n")[ref.split(":")[1] - 1]);
     }
     await shot(page, "badges");
   },
 
-  "a broker.conf, what kubectl prints, our chart and the values of another": async ({ serve, open, shot, rmq }) => {
+  "broker.conf, kubectl output, rmq chart output and third-party values are detected": async ({ serve, open, shot, rmq }) => {
     const { page } = await open((await serve()).url);
-    await bring(page, "brokerName=orders-a\nnamesrvAddr=10.0.0.1:9876;10.0.0.2:9876\nbrokerIP1=127.0.0.1\n");
+    await pasteIntoBox(page, "brokerName=orders-a\nnamesrvAddr=10.0.0.1:9876;10.0.0.2:9876\nbrokerIP1=127.0.0.1\n");
     for (const name of ["orders-a", "10.0.0.2:9876"]) await page.locator(".map").getByText(name).waitFor();
     assert.equal(await page.locator(".input-place .strip").getAttribute("data-errors"), "1");
     await shot(page, "broker-conf");
     await page.locator('.map [data-finding="RMQ510"]').click();
     await waitFor(async () => (await activeLine(page)) === "brokerIP1=127.0.0.1", "the line of the finding");
-    await tab(page, "Connect");
+    await openTab(page, "Connect");
     await page.getByText("This file does not tell").waitFor();
     const { items } = JSON.parse(execFileSync(rmq, ["render", "live", "-q", "-o", "json"], { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] }));
-    await again(page, `apiVersion: v1\nitems:\n${items.map((item) => `- ${JSON.stringify(item)}\n`).join("")}kind: List\n`);
+    await loadThroughBox(page, `apiVersion: v1\nitems:\n${items.map((item) => `- ${JSON.stringify(item)}\n`).join("")}kind: List\n`);
     await page.locator(".map [data-pod=live-broker-2]").waitFor();
-    await again(page, "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: chart}\nspec: {}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n");
+    await loadThroughBox(page, "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: chart}\nspec: {}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n");
     await page.locator(".map [data-pod=chart-broker-2]").waitFor();
-    await tab(page, "Connect");
+    await openTab(page, "Connect");
     await page.locator(".reach").getByText(/^chart-namesrv-0\./).waitFor();
-    await again(page, "broker:\n  size: {master: 1, replica: 0}\n  service: {port: 10911}\nnameserver: {replicaCount: 1}\ndashboard: {enabled: true}\ningress: {enabled: false}\n");
+    await loadThroughBox(page, "broker:\n  size: {master: 1, replica: 0}\n  service: {port: 10911}\nnameserver: {replicaCount: 1}\ndashboard: {enabled: true}\ningress: {enabled: false}\n");
     await page.locator("#panel").getByText("This belongs to another Helm chart").waitFor();
     assert.equal(await page.locator(".good:visible").count(), 0);
   },
 
-  "manifests that are pasted over the values are taken as such": async ({ serve, open }) => {
+  "manifests pasted over the values are detected as manifests": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
-    await fresh(page);
-    const before = await values(page);
+    await waitForResult(page);
+    const before = await readValues(page);
     await paste(page, "Values as YAML", read("tests/data/lint/one-pod.yaml"));
-    assert.equal(await textOf(page, STREAM), read("tests/data/lint/one-pod.yaml"));
+    assert.equal(await editorText(page, MANIFESTS_LABEL), read("tests/data/lint/one-pod.yaml"));
     await page.getByRole("button", { name: "Cluster", exact: true }).click();
-    assert.equal(await values(page), before);
+    assert.equal(await readValues(page), before);
   },
 
-  "a telephone opens on the editor, and has a button for the next finding": async ({ serve, open, shot }) => {
-    const { page } = await open((await serve()).url, TELEPHONE);
+  "a phone opens on the editor, and has a button for the next finding": async ({ serve, open, shot }) => {
+    const { page } = await open((await serve()).url, PHONE);
     await page.getByRole("button", { name: "Your manifests" }).click();
-    await page.getByRole("textbox", { name: STREAM }).waitFor();
-    await tab(page, "Map");
+    await page.getByRole("textbox", { name: MANIFESTS_LABEL }).waitFor();
+    await openTab(page, "Map");
     const hint = page.locator(".result > .banner.calm");
     await hint.getByText("Paste manifests to see").waitFor();
     assert.equal(await hint.locator(".icon").count(), 0);
-    await tab(page, "Manifests");
-    await paste(page, STREAM, read("tests/data/lint/addresses-inside.yaml"));
+    await openTab(page, "Manifests");
+    await paste(page, MANIFESTS_LABEL, read("tests/data/lint/addresses-inside.yaml"));
     await page.locator(".strip").getByRole("button", { name: /errors/ }).click();
     await waitFor(async () => (await activeLine(page))?.includes("brokerIP1=127.0.0.1"), "the first finding");
     assert.equal(await page.getByText("F8").isVisible(), false);
-    await tab(page, "Map");
-    await fresh(page);
-    // Nobody is known to come in, and no room is kept for them.
-    const [map, panel] = await Promise.all([".map svg", ".map .panel"].map((part) => page.locator(part).boundingBox()));
+    await openTab(page, "Map");
+    await waitForResult(page);
+    // The manifests reveal no clients, so the map reserves no space for them.
+    const [map, panel] = await Promise.all([".map svg", ".map .panel"].map((selector) => page.locator(selector).boundingBox()));
     assert.ok(map.height - panel.height < 70, `${panel.height} of ${map.height} px`);
     await shot(page, "telephone-faults");
   },
 
-  "what has to load first says so": async ({ serve, open }) => {
-    let gate = closed();
+  "a loading indicator is shown while a module downloads": async ({ serve, open }) => {
+    let gate = deferred();
     const { page } = await open((await serve(undefined, (path) => (path.endsWith(".wasm") ? gate.promise : null))).url);
     await page.getByRole("status").getByText("Loading rmq").waitFor();
     gate.resolve();
-    await fresh(page);
-    gate = closed();
-    await bring(page, read("tests/data/lint/one-pod.yaml"));
+    await waitForResult(page);
+    gate = deferred();
+    await pasteIntoBox(page, read("tests/data/lint/one-pod.yaml"));
     await page.getByRole("status").getByText("Loading rmq").waitFor();
     gate.resolve();
     await page.locator(".map [data-pod]").first().waitFor();

@@ -2,11 +2,11 @@
 // theme, so two runs cover both.
 import assert from "node:assert/strict";
 import { AXE } from "./browser.mjs";
-import { fresh, paste, textOf } from "./user.mjs";
+import { waitForResult, paste, editorText } from "./user.mjs";
 
 const TABS = { cluster: ["manifests", "dns", "map", "connect", "plan", "install"], "post-render": ["map", "connect", "changes", "report"] };
 
-/** Returns what axe-core finds, each with the place. */
+/** Returns the violations that axe-core finds, each with its selector. */
 async function violations(page) {
   await page.addScriptTag({ path: AXE }).catch(() => undefined);
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(await import("node:fs").then(({ readFileSync }) => readFileSync(AXE, "utf8")));
@@ -14,8 +14,8 @@ async function violations(page) {
   return violations.flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id}: ${target.flat().join(" ")}: ${failureSummary}`));
 }
 
-async function look({ serve, open, shot }, locale, colorScheme) {
-  // axe is put into the page by the test: the page's own policy has nothing to say about it.
+async function auditAllTabs({ serve, open, shot }, locale, colorScheme) {
+  // Bypass the page's CSP, which would block the injected axe-core script.
   const { page } = await open((await serve()).url, { locale, colorScheme, bypassCSP: true });
   const name = (what) => `${what}-${locale.slice(0, 2)}-${colorScheme}`;
   await page.getByRole("button", { name: locale.startsWith("zh") ? "从问答开始" : "Start from questions" }).click();
@@ -23,9 +23,9 @@ async function look({ serve, open, shot }, locale, colorScheme) {
   const found = (await violations(page)).map((line) => `questions: ${line}`);
   await shot(page, name("questions"));
   await page.goBack();
-  // Without its local volumes, the opening example has a warning.
+  // Without its local volumes, the initial example has a warning.
   const label = locale.startsWith("zh") ? "YAML 形式的 values" : "Values as YAML";
-  await paste(page, label, (await textOf(page, label)).split("\nbroker:")[0]);
+  await paste(page, label, (await editorText(page, label)).split("\nbroker:")[0]);
   for (const [mode, tabs] of Object.entries(TABS)) {
     if (mode === "post-render") {
       await page.getByRole("button", { name: locale.startsWith("zh") ? "已有的清单" : "Your manifests" }).click();
@@ -34,7 +34,7 @@ async function look({ serve, open, shot }, locale, colorScheme) {
     }
     for (const tab of tabs) {
       await page.locator(`#tab-${tab}`).click();
-      await fresh(page);
+      await waitForResult(page);
       await page.locator(".input-place .note").first().waitFor();
       found.push(...(await violations(page)).map((line) => `${mode} ${tab}: ${line}`));
       await shot(page, name(`${mode}-${tab}`));
@@ -56,6 +56,6 @@ async function look({ serve, open, shot }, locale, colorScheme) {
 }
 
 export const tests = {
-  "English, light": (tools) => look(tools, "en-US", "light"),
-  "Chinese, dark": (tools) => look(tools, "zh-CN", "dark"),
+  "English, light": (tools) => auditAllTabs(tools, "en-US", "light"),
+  "Chinese, dark": (tools) => auditAllTabs(tools, "zh-CN", "dark"),
 };

@@ -1,4 +1,4 @@
-/** The questions behind "Start from questions". */
+/** The questions of the setup wizard ("Start from questions"). */
 
 import type { MessageKey } from "../i18n/index";
 import { EXAMPLE_DOMAIN } from "../nodes/examples";
@@ -16,7 +16,7 @@ export interface Answers extends Choices {
   domain: string;
 }
 
-export const FIRST_ANSWERS: Readonly<Answers> = {
+export const DEFAULT_ANSWERS: Readonly<Answers> = {
   loss: "no", clients: "inside", data: "claim", library: "classic", accounts: "no", domain: EXAMPLE_DOMAIN,
 };
 
@@ -83,6 +83,6 @@ export function needsLocalDisks({ clients }: Answers): boolean {
 }
 
 /** Returns the answers with every forced choice applied. */
-export function settled(answers: Answers): Answers {
+export function applyConstraints(answers: Answers): Answers {
   return needsLocalDisks(answers) ? { ...answers, data: "local" } : answers;
 }

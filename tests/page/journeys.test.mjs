@@ -1,11 +1,11 @@
-// Four visitors, each from the first screen to what they came for, and the clicks that it takes them.
+// Four user journeys, each from the first screen to the user's goal, with the number of clicks it takes.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
-import { bring, CLIPBOARD, copiedLink, downloaded, fresh, NODES, TELEPHONE, textOf } from "./user.mjs";
+import { pasteIntoBox, CLIPBOARD, copiedLink, captureDownload, waitForResult, NODES, PHONE, editorText } from "./user.mjs";
 
-/** Opens the first screen for somebody whose clicks are counted. */
+/** Opens the page and counts the user's clicks. */
 async function visit({ serve, open }, options = {}) {
   const count = () => addEventListener("pointerdown", () => (window.clicks = (window.clicks ?? 0) + 1), { capture: true });
   const { page } = await open((await serve()).url, { ...options, prepare: (page) => page.addInitScript(count) });
@@ -20,7 +20,7 @@ export const tests = {
     await press("Try it on one machine", "radio");
     await press("Show me the cluster");
     await press("Install", "tab");
-    const { bytes } = await downloaded(page, () => press("Download manifests.yaml"));
+    const { bytes } = await captureDownload(page, () => press("Download manifests.yaml"));
     // Two name servers, which can share a node, and one broker.
     assert.deepEqual([...bytes.toString().matchAll(/^kind: StatefulSet$[^]*?^  replicas: (\d+)$/gm)].map(([, count]) => count), ["2", "1"]);
     await page.locator(".command", { hasText: "kubectl apply" }).getByRole("button").click();
@@ -40,46 +40,46 @@ export const tests = {
     await page.locator(".map [data-node=work3]").waitFor();
     await page.locator(".outcome p.good").waitFor();
     await press("Install", "tab");
-    const { bytes } = await downloaded(page, () => press("Download manifests.yaml"));
+    const { bytes } = await captureDownload(page, () => press("Download manifests.yaml"));
     assert.match(bytes.toString(), /brokerIP1=10\.0\.0\.3\n/);
     await press("Connect", "tab");
     await page.locator(".verdict.works").waitFor();
     await press("Copy a link for a colleague");
     const colleague = await tools.open(await copiedLink(page));
     await colleague.page.locator(".reach").getByText("10.0.0.1:30001;10.0.0.2:30002;10.0.0.3:30003").waitFor();
-    await fresh(colleague.page);
-    assert.match(await textOf(colleague.page, "Program"), /10\.0\.0\.1:30001/);
+    await waitForResult(colleague.page);
+    assert.match(await editorText(colleague.page, "Program"), /10\.0\.0\.1:30001/);
     assert.equal(await clicks(), 10);
   },
 
-  "an owner of another chart sees a fault at its line, and gets mended manifests": async (tools) => {
+  "a user of another chart sees a finding at its line, and gets fixed manifests": async (tools) => {
     const { page, press, clicks } = await visit(tools);
     const manifests = readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8");
     await press(/^Have a cluster/, "textbox");
-    await bring(page, manifests);
+    await pasteIntoBox(page, manifests);
     await page.locator('.map [data-finding="RMQ601"]').click();
     await page.locator('.values [data-code="RMQ601"]').first().waitFor();
     await press("See what rmq changes");
     await page.getByText("These are your manifests with the changes").waitFor();
-    const { bytes } = await downloaded(page, () => press("Download"));
+    const { bytes } = await captureDownload(page, () => press("Download"));
     assert.ok(!manifests.includes("exec java") && bytes.includes("exec java"));
     assert.equal(await clicks(), 4);
   },
 
-  "a Chinese reader on a telephone lets a node die and gets the steps, all in Chinese": async (tools) => {
-    const { page, press, clicks } = await visit(tools, { ...TELEPHONE, locale: "zh-CN" });
+  "a Chinese user on a phone simulates a node failure and gets the steps, all in Chinese": async (tools) => {
+    const { page, press, clicks } = await visit(tools, { ...PHONE, locale: "zh-CN" });
     await press("拓扑图", "tab");
     await page.locator("#panel .map").getByRole("button", { name: /^node2/ }).click();
     await page.locator(".off").getByText("node2 已关闭。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
     await tools.shot(page, "telephone-chinese");
     await press("安装", "tab");
-    assert.equal((await downloaded(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");
+    assert.equal((await captureDownload(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");
     assert.equal(await clicks(), 4);
     await press("Values", "tab");
-    await bring(page, readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
+    await pasteIntoBox(page, readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
     await page.locator('.map [data-finding="RMQ601"] title', { hasText: /[\u4e00-\u9fff]/ }).first().waitFor({ state: "attached" });
     await press("报告", "tab");
-    await fresh(page);
+    await waitForResult(page);
     const report = await page.locator(".report").innerText();
     assert.match(report, /[\u4e00-\u9fff]/);
     assert.doesNotMatch(report, /\b(the|is|and)\b/);

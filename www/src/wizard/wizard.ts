@@ -1,63 +1,63 @@
-/** The screen with the questions, beside the map of the cluster that the answers lead to. */
+/** The setup wizard: the questions, next to a live map of the resulting cluster. */
 
 import { button, h, uniqueId } from "../dom";
 import { EngineError } from "../engine/engine";
-import { Picture } from "../map/picture";
-import { examplesIn } from "../nodes/examples";
-import { VALUES, type Context } from "../page/context";
-import { valuesFor } from "./answered";
-import { needsLocalDisks, QUESTIONS, settled, type Answers } from "./questions";
+import { Diagram } from "../map/diagram";
+import { exampleNodesSignature } from "../nodes/examples";
+import { VALUES_FILE, type Context } from "../page/context";
+import { generateValues } from "./values";
+import { needsLocalDisks, QUESTIONS, applyConstraints, type Answers } from "./questions";
 
-export interface Exits {
+export interface WizardCallbacks {
   done(values: string): void;
   cancel(): void;
 }
 
-export class Start {
+export class Wizard {
   readonly element: HTMLElement;
   readonly #answers: Answers;
   readonly #context: Context;
-  readonly #picture: Picture;
+  readonly #diagram: Diagram;
   readonly #form: HTMLFormElement;
   readonly #domain: HTMLElement;
-  readonly #whyLocal: HTMLElement;
+  readonly #localDiskHint: HTMLElement;
 
-  constructor(context: Context, answers: Answers, exits: Exits) {
+  constructor(context: Context, answers: Answers, callbacks: WizardCallbacks) {
     this.#answers = answers;
     this.#context = context;
     const { t, engine, language } = context;
     const title = uniqueId("start");
-    const done = () => exits.done(valuesFor(answers, t));
+    const done = () => callbacks.done(generateValues(answers, t));
     const submit = (event: Event) => {
       event.preventDefault();
       done();
     };
-    this.#picture = new Picture(engine, language, done);
+    this.#diagram = new Diagram(engine, language, done);
     this.#domain = this.#domainField();
-    this.#whyLocal = h("p", { class: "quiet follow-up" }, t("startDataForced"));
-    this.#form = h("form", { "aria-labelledby": title, on: { submit, change: () => void this.#show() } },
+    this.#localDiskHint = h("p", { class: "quiet follow-up" }, t("startDataForced"));
+    this.#form = h("form", { "aria-labelledby": title, on: { submit, change: () => void this.#update() } },
       ...QUESTIONS.map((question) => this.#question(question)),
-      h("div", { class: "choosers" }, h("button", { type: "submit", class: "main" }, t("startGo")), button(t("cancel"), exits.cancel)));
+      h("div", { class: "choosers" }, h("button", { type: "submit", class: "main" }, t("startGo")), button(t("cancel"), callbacks.cancel)));
     this.element = h("div", { class: "start-split", tabindex: -1 },
       h("div", { class: "questions" }, h("header", {}, h("h2", { id: title }, t("startTitle")), h("p", { class: "quiet" }, t("tagline"))), this.#form),
-      h("section", { class: "map-view", "aria-label": t("tabMap") }, this.#picture.host));
-    void this.#show();
+      h("section", { class: "map-view", "aria-label": t("tabMap") }, this.#diagram.host));
+    void this.#update();
   }
 
   /** Updates the controls and the map for the current answers. */
-  async #show(): Promise<void> {
-    const answers = settled(this.#answers);
+  async #update(): Promise<void> {
+    const answers = applyConstraints(this.#answers);
     for (const radio of this.#form.querySelectorAll<HTMLInputElement>("[type=radio]")) {
       radio.checked = QUESTIONS.some(({ id }) => id === radio.name && answers[id] === radio.value);
       radio.disabled = radio.name === "data" && !radio.checked && needsLocalDisks(answers);
     }
-    this.#whyLocal.hidden = !needsLocalDisks(answers);
+    this.#localDiskHint.hidden = !needsLocalDisks(answers);
     this.#domain.hidden = answers.clients !== "balancers";
-    const text = valuesFor(answers, this.#context.t);
+    const text = generateValues(answers, this.#context.t);
     try {
-      await this.#picture.show({ cluster: { values: [{ name: VALUES, text }] }, examples: examplesIn(text) !== "" });
+      await this.#diagram.show({ cluster: { values: [{ name: VALUES_FILE, text }] }, examples: exampleNodesSignature(text) !== "" });
     } catch (error) {
-      // The page reports a missing module, and a later request supersedes this one.
+      // Safe to ignore: either the page already reports the module's failure, or a later request superseded this one.
       if (!(error instanceof EngineError)) throw error;
     }
   }
@@ -68,7 +68,7 @@ export class Start {
       const radio = h("input", { type: "radio", name: id, value, on: { change: () => Object.assign(this.#answers, { [id]: value }) } });
       return h("label", { class: "answer" }, radio, h("span", {}, t(label)));
     });
-    return h("fieldset", {}, h("legend", {}, t(title)), ...radios, id === "clients" && this.#domain, id === "data" && this.#whyLocal);
+    return h("fieldset", {}, h("legend", {}, t(title)), ...radios, id === "clients" && this.#domain, id === "data" && this.#localDiskHint);
   }
 
   #domainField(): HTMLElement {

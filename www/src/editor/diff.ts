@@ -1,22 +1,22 @@
-/** Two texts as one: what goes and what comes, in the place where it happens. */
+/** A read-only unified diff of two texts. */
 
 import { yaml } from "@codemirror/lang-yaml";
 import { unifiedMergeView } from "@codemirror/merge";
 import { EditorState } from "@codemirror/state";
 import { EditorView, lineNumbers } from "@codemirror/view";
 import { phrases } from "./phrases";
-import { place } from "./shadow";
+import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
-import { MOST_COLOURED } from "./viewer";
+import { MAX_HIGHLIGHT_LENGTH } from "./viewer";
 
-export class Comparison {
+export class DiffView {
   readonly host: HTMLElement;
   #root: ShadowRoot;
   #view: EditorView | null = null;
   #shown: [string, string, string] | null = null;
 
   constructor() {
-    const { host, root } = place("viewer");
+    const { host, root } = createShadowHost("viewer");
     this.host = host;
     this.#root = root;
   }
@@ -32,12 +32,12 @@ export class Comparison {
       EditorView.contentAttributes.of({ "aria-label": label, "aria-readonly": "true", tabindex: "0" }),
       phrases(),
       theme,
-      after.length > MOST_COLOURED ? [] : yaml(),
+      after.length > MAX_HIGHLIGHT_LENGTH ? [] : yaml(),
       unifiedMergeView({
         original: before,
         mergeControls: false,
         collapseUnchanged: { margin: 3, minSize: 6 },
-        syntaxHighlightDeletions: after.length <= MOST_COLOURED,
+        syntaxHighlightDeletions: after.length <= MAX_HIGHLIGHT_LENGTH,
         diffConfig: { scanLimit: 1000, timeout: 300 },
       }),
     ];

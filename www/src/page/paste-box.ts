@@ -1,27 +1,27 @@
 /** The paste box below the values. It loads values, manifests or a config file that the user already has. */
 
 import { button, h, prose, uniqueId } from "../dom";
-import type { Context } from "../page/context";
-import { Opener } from "../page/open";
+import type { Context } from "./context";
+import { FilePicker } from "./file-picker";
 
-export interface Starts {
+export interface InputActions {
   askQuestions(): void;
   /** Loads a text; `file` is absent if it was pasted or typed. */
   load(text: string, file?: string): void;
 }
 
 /** Returns the box. Files that are dropped on `pane` are loaded too. */
-export function box(context: Context, pane: HTMLElement, { askQuestions, load }: Starts): HTMLElement {
+export function createPasteBox(context: Context, pane: HTMLElement, { askQuestions, load }: InputActions): HTMLElement {
   const { t } = context;
   const id = uniqueId("box");
-  const opener = new Opener(context, load);
-  opener.dropOn(pane);
+  const picker = new FilePicker(context, load);
+  picker.dropOn(pane);
   const submit = () => {
     load(field.value);
     field.value = "";
-    go.hidden = true;
+    loadButton.hidden = true;
   };
-  const go = button(t("boxGo"), submit, { hidden: true });
+  const loadButton = button(t("boxGo"), submit, { hidden: true });
   const paste = (event: ClipboardEvent) => {
     const text = event.clipboardData?.getData("text/plain") ?? "";
     // After typing, a paste is only part of the text.
@@ -29,9 +29,9 @@ export function box(context: Context, pane: HTMLElement, { askQuestions, load }:
     event.preventDefault();
     load(text);
   };
-  const input = () => (go.hidden = field.value.trim() === "");
+  const input = () => (loadButton.hidden = field.value.trim() === "");
   const field: HTMLTextAreaElement = h("textarea", { id, rows: 1, spellcheck: "false", autocapitalize: "off", placeholder: t("boxHint"), on: { paste, input } });
   return h("div", { class: "box" },
-    h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...prose(t("boxTakes"))), field,
-    h("div", { class: "actions" }, go, opener.element, button(t("questions"), askQuestions)), opener.refusal);
+    h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...prose(t("boxHelp"))), field,
+    h("div", { class: "actions" }, loadButton, picker.element, button(t("questions"), askQuestions)), picker.error);
 }

@@ -2,18 +2,18 @@
 
 import { translator } from "../i18n/index";
 import { exampleNodes } from "../nodes/examples";
-import { INITIAL, type Language, type State } from "../state/state";
+import { INITIAL, type Language, type State } from "./state";
 
-export function opening(language: Language): State {
+export function initialState(language: Language): State {
   const t = translator(language);
-  const values = `# ${t("openingCluster")}
+  const values = `# ${t("commentCluster")}
 mode: controller
 version: 5.5.0
 
-# ${t("openingNodes")}
+# ${t("commentNodes")}
 nodes:
 ${exampleNodes(3).map(({ name, address }) => `- name: ${name}\n  address: ${address}\n`).join("")}
-# ${t("openingNames")}
+# ${t("commentNames")}
 external:
   type: nodePort
   advertise: name

@@ -1,22 +1,22 @@
-// Narrow screens, paper, and large letters.
+// Layout on narrow screens, in print, and at 200% zoom.
 import assert from "node:assert/strict";
-import { fresh, tab, TELEPHONE, textOf } from "./user.mjs";
+import { waitForResult, openTab, PHONE, editorText } from "./user.mjs";
 
 const TABS = ["Values", "Manifests", "CoreDNS", "Map", "Connect", "Plan", "Install"];
 
 export const tests = {
-  "a telephone": async ({ serve, open, shot }) => {
-    const { page } = await open((await serve()).url, TELEPHONE);
-    await tab(page, "Values");
+  "a phone": async ({ serve, open, shot }) => {
+    const { page } = await open((await serve()).url, PHONE);
+    await openTab(page, "Values");
     await page.getByRole("button", { name: "Start from questions" }).click();
     await page.getByLabel("through load balancers").check();
-    await fits(page, "questions");
+    await assertFitsViewport(page, "questions");
     await shot(page, "telephone-questions");
     await page.getByRole("button", { name: "Cancel" }).click();
     for (const name of TABS) {
-      await tab(page, name);
-      if (name !== "Values") await fresh(page);
-      await fits(page, name);
+      await openTab(page, name);
+      if (name !== "Values") await waitForResult(page);
+      await assertFitsViewport(page, name);
       await page.getByRole("tab", { name, exact: true }).scrollIntoViewIfNeeded();
       await shot(page, `telephone-${name.replaceAll(/\W+/g, "-").toLowerCase()}`);
     }
@@ -26,20 +26,20 @@ export const tests = {
     }
   },
 
-  "paper holds the whole manifest and nothing that is only for the screen": async ({ serve, open, shot }) => {
+  "printing includes the whole manifest and no controls": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url);
-    await fresh(page);
-    await tab(page, "Manifests");
+    await waitForResult(page);
+    await openTab(page, "Manifests");
     await page.getByRole("button", { name: "StatefulSet rocketmq-broker", exact: true }).click();
-    await fresh(page);
+    await waitForResult(page);
     const label = "Manifest of StatefulSet/rocketmq-broker";
-    const last = (await textOf(page, label)).trimEnd().split("\n").at(-1);
-    const drawn = () => page.getByRole("textbox", { name: label }).innerText();
-    assert.ok(!(await drawn()).includes(last), "the manifest is so short that this test shows nothing");
+    const last = (await editorText(page, label)).trimEnd().split("\n").at(-1);
+    const renderedText = () => page.getByRole("textbox", { name: label }).innerText();
+    assert.ok(!(await renderedText()).includes(last), "the manifest is so short that this test shows nothing");
     await page.emulateMedia({ media: "print" });
     await page.evaluate(() => window.dispatchEvent(new Event("beforeprint")));
     await page.waitForTimeout(100);
-    assert.ok((await drawn()).includes(last), "the end of the manifest is missing");
+    assert.ok((await renderedText()).includes(last), "the end of the manifest is missing");
     for (const name of ["Share", "Copy"]) assert.equal(await page.getByRole("button", { name }).isVisible(), false, name);
     assert.equal(await page.getByRole("tablist").isVisible(), false);
     await shot(page, "paper");
@@ -48,22 +48,22 @@ export const tests = {
     assert.ok(sheets >= 3, `${sheets} sheets for a manifest of hundreds of lines`);
   },
 
-  "letters twice as large": async ({ serve, open, shot }) => {
+  "200% zoom": async ({ serve, open, shot }) => {
     const { page } = await open((await serve()).url, { viewport: { width: 720, height: 450 }, deviceScaleFactor: 2 });
-    await fresh(page);
-    await fits(page, "twice as large");
+    await waitForResult(page);
+    await assertFitsViewport(page, "twice as large");
     await shot(page, "large");
   },
 };
 
-/** Nothing is wider than the screen: what must be, scrolls in a box of its own. */
-async function fits(page, what) {
-  const [wide, screen] = await page.evaluate(() => [document.documentElement.scrollWidth, window.innerWidth]);
-  assert.ok(wide <= screen, `${what}: ${wide} px on a screen of ${screen}`);
-  const cut = await page.evaluate(() => {
+/** Asserts that the page has no horizontal overflow. Wide content must scroll in its own container. */
+async function assertFitsViewport(page, what) {
+  const [contentWidth, screen] = await page.evaluate(() => [document.documentElement.scrollWidth, window.innerWidth]);
+  assert.ok(contentWidth <= screen, `${what}: ${contentWidth} px on a screen of ${screen}`);
+  const clipped = await page.evaluate(() => {
     const controls = [...document.querySelectorAll("button, select, input, textarea, summary")].filter((element) => element.checkVisibility());
-    const isCut = (element) => element.getBoundingClientRect().right > window.innerWidth + 1;
-    return controls.filter(isCut).map((element) => `${element.localName} ${element.labels?.[0]?.textContent ?? element.textContent}`);
+    const isClipped = (element) => element.getBoundingClientRect().right > window.innerWidth + 1;
+    return controls.filter(isClipped).map((element) => `${element.localName} ${element.labels?.[0]?.textContent ?? element.textContent}`);
   });
-  assert.deepEqual(cut, [], what);
+  assert.deepEqual(clipped, [], what);
 }

@@ -1,0 +1,60 @@
+/** The control for a map of scalars: a row for each entry, and a row to add one. */
+
+import { button, fill, h } from "../dom";
+import type { Field } from "../engine/protocol";
+import type { Control, Binding } from "./control";
+import { createFrame } from "./frame";
+import { setInputValue, formatValue } from "./scalar";
+import { suggestKeys } from "./suggestions";
+
+export function keyValueControl(field: Field, binding: Binding): Control {
+  const { t } = binding.context;
+  const list = h("div", { class: "rows" });
+  const key = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formKey")}`, placeholder: t("formKey") });
+  const value = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formValue")}`, placeholder: t("formValue") });
+  const add = button(t("formAdd"), () => {
+    if (key.value === "") {
+      key.focus();
+      return;
+    }
+    binding.edit([...binding.path, key.value], parseValue(field, value.value));
+    key.value = "";
+    value.value = "";
+    key.focus();
+  }, { "aria-label": `${t("formAdd")}: ${field.name}` });
+  const body = h("div", {}, list, h("div", { class: "row-edit" }, key, value, add), field.type === "settings" ? suggestKeys(binding, key) : null);
+  const frame = createFrame(field, binding, () => body, true);
+  const inputs = new Map<string, HTMLInputElement>();
+  return {
+    element: frame.element,
+    set(mapping) {
+      const entries = Object.entries((mapping ?? {}) as Record<string, unknown>);
+      if (entries.map(([name]) => name).join("\n") !== [...inputs.keys()].join("\n")) {
+        inputs.clear();
+        fill(list, ...entries.map(([name]) => createRow(field, binding, name, inputs)));
+      }
+      for (const [name, entry] of entries) {
+        const input = inputs.get(name);
+        if (input !== undefined && formatValue(entry) !== input.value) setInputValue(input, entry);
+      }
+      frame.mark(mapping !== undefined);
+    },
+  };
+}
+
+function createRow(field: Field, binding: Binding, name: string, inputs: Map<string, HTMLInputElement>): HTMLElement {
+  const { t } = binding.context;
+  const path = [...binding.path, name];
+  const input = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}.${name}` });
+  input.addEventListener("input", () => binding.edit(path, parseValue(field, input.value)));
+  inputs.set(name, input);
+  return h("div", { class: "row-edit" }, h("code", {}, name), input,
+    button("✕", () => binding.edit(path), { "aria-label": `${t("formRemove")}: ${field.name}.${name}` }));
+}
+
+/** `settings` maps also hold numbers and booleans. Other maps hold only strings. */
+function parseValue(field: Field, text: string): unknown {
+  if (field.type !== "settings") return text;
+  if (text === "true" || text === "false") return text === "true";
+  return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text;
+}

@@ -1,0 +1,38 @@
+/** The control for a list of objects, such as `nodes`. */
+
+import { button, fill, h } from "../dom";
+import type { Field } from "../engine/protocol";
+import { createControl, type Control, type Binding } from "./control";
+import { createFrame } from "./frame";
+
+export function listControl(field: Field, binding: Binding): Control {
+  const { t } = binding.context;
+  const list = h("div", { class: "rows" });
+  let controls: Control[][] = [];
+  const add = button(t("formAdd"), () => {
+    const required = (field.fields ?? []).filter((child) => child.required === true);
+    binding.edit([...binding.path, controls.length], Object.fromEntries(required.map((child) => [child.name, ""])));
+  }, { "aria-label": `${t("formAdd")}: ${field.name}` });
+  const frame = createFrame(field, binding, () => h("div", {}, list, add), true);
+  return {
+    element: frame.element,
+    set(value) {
+      const items = Array.isArray(value) ? (value as Record<string, unknown>[]) : [];
+      if (items.length !== controls.length) {
+        controls = items.map((_, index) => (field.fields ?? []).map((child) => createControl(child, { ...binding, path: [...binding.path, index, child.name] })));
+        fill(list, ...controls.map((row, index) => createItem(field, binding, row, index)));
+      }
+      items.forEach((entry, index) => {
+        (field.fields ?? []).forEach((child, column) => controls[index]?.[column]?.set(entry?.[child.name]));
+      });
+      frame.mark(value !== undefined);
+    },
+  };
+}
+
+function createItem(field: Field, binding: Binding, row: Control[], index: number): HTMLElement {
+  const { t } = binding.context;
+  const remove = button("✕", () => binding.edit([...binding.path, index]), { class: "remove", "aria-label": `${t("formRemove")}: ${field.name}[${index}]` });
+  const made = h("div", { class: "item", role: "group", "aria-label": `${field.name}[${index}]` }, ...row.map((control) => control.element), remove);
+  return made;
+}

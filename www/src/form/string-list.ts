@@ -1,0 +1,27 @@
+/** The control for a list of strings, one per line. */
+
+import { h } from "../dom";
+import type { Field } from "../engine/protocol";
+import type { Control, Binding } from "./control";
+import { createFrame } from "./frame";
+
+export function stringListControl(field: Field, binding: Binding): Control {
+  const area = h("textarea", { rows: 2, spellcheck: "false" });
+  const lines = () => area.value.split("\n").map((line) => line.trim()).filter((line) => line !== "");
+  area.addEventListener("input", () => (lines().length === 0 ? binding.edit(binding.path) : binding.edit(binding.path, lines())));
+  const frame = createFrame(field, binding, (id, describedBy) => {
+    area.id = id;
+    area.setAttribute("aria-describedby", describedBy);
+    return area;
+  });
+  return {
+    element: frame.element,
+    set(value) {
+      const items = Array.isArray(value) ? value.map(String) : [];
+      // Preserve the whitespace and empty lines that the user is typing.
+      if (items.join("\n") !== lines().join("\n")) area.value = items.join("\n");
+      area.rows = Math.min(Math.max(items.length, 2), 10);
+      frame.mark(value !== undefined);
+    },
+  };
+}

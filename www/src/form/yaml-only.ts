@@ -1,0 +1,21 @@
+/** The fallback control for free-form values: a summary, and a button that opens the value in the YAML editor. */
+
+import { button, h } from "../dom";
+import type { Field } from "../engine/protocol";
+import type { Control, Binding } from "./control";
+import { createFrame } from "./frame";
+
+export function yamlOnlyControl(field: Field, binding: Binding): Control {
+  const { t } = binding.context;
+  const summary = h("code", { class: "summary" });
+  const open = button(t("formInYaml"), () => binding.reveal(binding.path), { "aria-label": `${t("formInYaml")}: ${field.name}` });
+  const frame = createFrame(field, binding, () => h("div", { class: "row-edit" }, summary, open), true);
+  return {
+    element: frame.element,
+    set(value) {
+      const text = value === undefined ? "" : JSON.stringify(value);
+      summary.textContent = text.length > 60 ? `${text.slice(0, 60)}…` : text;
+      frame.mark(value !== undefined);
+    },
+  };
+}

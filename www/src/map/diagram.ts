@@ -1,0 +1,167 @@
+/** Displays the cluster map, an SVG that the library renders, and makes its elements clickable. */
+
+import { h, uniqueId } from "../dom";
+import type { Engine } from "../engine/engine";
+import type { ClusterInput, MapResponse, SourceFile } from "../engine/protocol";
+import type { Language } from "../state/state";
+import SHAPES from "../../../src/output/diagram/shapes.css?raw";
+
+/** A clickable element of the map: a client location (`from`), a Pod, a finding badge or a node. */
+export type MapItem = { kind: "from" | "pod" | "finding" | "node"; name: string; findings: FindingRef[] };
+
+/** Identifies a finding of a badge. `line` is null for findings about values. */
+export type FindingRef = { code: string; line: number | null };
+
+/** The input of the map: values or third-party manifests. */
+export type MapInput = { cluster: ClusterInput; examples: boolean } | { files: SourceFile[] };
+
+/** A callback that can rewrite the tooltip of an item. */
+type TitleWriter = (title: Element, item: MapItem) => void;
+
+/** A Kubernetes node on the map, with its display label. */
+export interface MapNode {
+  name: string;
+  label: string;
+}
+
+/** Containers narrower than this many pixels get the narrow layout. */
+const MIN_WIDE_WIDTH = 700;
+
+const STYLESHEET = new CSSStyleSheet();
+STYLESHEET.replaceSync(`${SHAPES}
+:host { display: block; }
+svg { display: block; width: 100%; height: auto; margin: 0 auto; }
+svg[data-width="wide"] { max-width: 880px; }
+svg[data-width="narrow"] { max-width: 400px; }
+.gone > .box { fill: var(--ground); stroke-dasharray: 3 4; }
+.gone > text:not(.sign) { fill: var(--quiet); text-decoration: line-through; }
+.gone > .open { fill: var(--edge); }
+.rim { stroke: var(--panel); stroke-width: 2; paint-order: stroke; }
+/* Clients that only pause briefly turn amber. */
+.changed .back { animation: back 2s; }
+@keyframes back { from, to { --state: var(--care); } }
+@media (prefers-reduced-motion: reduce) { .changed .back { animation: none; } }
+.lost, .won { pointer-events: none; }
+[tabindex] { cursor: pointer; }
+[tabindex]:hover > .box { stroke: var(--ink); }
+[data-node]:hover > .hit { fill: var(--ink); opacity: 0.06; }
+[tabindex]:focus-visible { outline: 2px solid var(--blue); outline-offset: 2px; }`);
+
+function readItem({ dataset }: SVGElement, kind: MapItem["kind"]): MapItem {
+  const refs = (dataset["findings"] ?? dataset["finding"])?.split(" ").map((ref) => ref.split(":")) ?? [];
+  return { kind, name: dataset[kind] ?? "", findings: refs.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) })) };
+}
+
+export class Diagram {
+  readonly host = h("div", { class: "map" });
+  readonly #root = this.host.attachShadow({ mode: "open" });
+  readonly #engine: Engine;
+  readonly #language: Language;
+  readonly #onActivate: (item: MapItem) => void;
+  readonly #writeTitle: TitleWriter;
+  readonly #resizeObserver = new ResizeObserver(() => this.#onResize());
+  /** Unique per map, so that requests of other maps do not supersede those of this one. */
+  readonly #requestKey = uniqueId("map");
+  #last: { subject: MapInput; without: string[] } | null = null;
+  #width: "wide" | "narrow" = innerWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
+
+  constructor(engine: Engine, language: Language, onActivate: (item: MapItem) => void, writeTitle: TitleWriter = () => undefined) {
+    this.#writeTitle = writeTitle;
+    this.#engine = engine;
+    this.#language = language;
+    this.#onActivate = onActivate;
+    this.#root.adoptedStyleSheets = [STYLESHEET];
+    this.#resizeObserver.observe(this.host);
+  }
+
+  /** Draws the cluster with the nodes and Pods in `without` down. The response has no SVG if rendering fails. */
+  async show(subject: MapInput, without: string[] = []): Promise<MapResponse> {
+    const isChanged = this.#last !== null && this.#last.without.join() !== without.join();
+    const last = { subject, without };
+    this.#last = last;
+    // Measure only before the first draw. Measuring at every keystroke would force a layout.
+    if (this.#root.firstChild === null) this.#measure();
+    const response = await this.#request(last, this.#requestKey);
+    if (this.#last === last) this.#draw(response, isChanged);
+    return response;
+  }
+
+  #request({ subject, without }: { subject: MapInput; without: string[] }, key: string): Promise<MapResponse> {
+    const options = { width: this.#width, language: this.#language, without };
+    return "cluster" in subject ? this.#engine.run("map", { ...subject, ...options }, key) : this.#engine.run("survey", { ...subject, ...options }, key);
+  }
+
+  /** The nodes on the map. */
+  get nodes(): MapNode[] {
+    const elements = [...this.#root.querySelectorAll<SVGElement>("[data-node]")];
+    return elements.map((element) => ({ name: element.dataset["node"] ?? "", label: element.querySelector(".head")?.textContent?.trim() ?? "" }));
+  }
+
+  /** The names of the Pods that are placed on a node. Pods with generated names are not. */
+  get pods(): string[] {
+    return [...this.#root.querySelectorAll<SVGElement>("[data-pod][data-at]")].map((element) => element.dataset["pod"] ?? "");
+  }
+
+  destroy(): void {
+    this.#resizeObserver.disconnect();
+  }
+
+  /** Inserting the SVG is safe: the library escapes names, and the page's CSP would block any script in it. */
+  #draw({ svg }: MapResponse, isChanged = false): void {
+    this.host.hidden = svg === undefined;
+    if (svg === undefined) return;
+    const image = document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);
+    image.removeAttribute("width");
+    image.removeAttribute("height");
+    image.setAttribute("data-width", this.#width);
+    image.setAttribute("role", "group");
+    image.classList.toggle("changed", isChanged);
+    for (const kind of ["from", "pod", "finding", "node"] as const) {
+      for (const element of image.querySelectorAll<SVGElement>(`[data-${kind}]`)) this.#makeButton(element, readItem(element, kind));
+    }
+    // Keep the focus on the toggled node, so that a keyboard user can toggle it back.
+    const focused = this.#root.activeElement?.getAttribute("data-node");
+    this.#root.replaceChildren(image);
+    [...image.querySelectorAll<SVGElement>("[data-node]")].find(({ dataset }) => dataset["node"] === focused)?.focus({ preventScroll: true });
+    if (isChanged && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.#animateFailover();
+  }
+
+  /** Moves each master badge from the failed broker to the new master. */
+  #animateFailover(): void {
+    const [lost, won] = [".lost", ".won"].map((selector) => [...this.#root.querySelectorAll<SVGGElement>(selector)]);
+    for (const [group, badge] of (won ?? []).entries()) {
+      const [from, to] = [(lost?.[group] ?? badge).getBBox(), badge.getBBox()];
+      const offset = `translate(${from.x - to.x}px, ${from.y - to.y}px)`;
+      badge.animate({ transform: [offset, offset, "none"], opacity: [0, 1, 1] }, { duration: 1800, easing: "ease-in-out" });
+    }
+  }
+
+  #makeButton(element: SVGElement, item: MapItem): void {
+    // Without a space, screen readers would run adjacent texts together.
+    for (const text of element.querySelectorAll("text")) text.append(" ");
+    const title = element.querySelector("title");
+    if (title !== null) this.#writeTitle(title, item);
+    element.setAttribute("role", "button");
+    element.setAttribute("tabindex", "0");
+    element.addEventListener("click", () => this.#onActivate(item));
+    element.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" && event.key !== " ") return;
+      event.preventDefault();
+      this.#onActivate(item);
+    });
+  }
+
+  /** Chooses the layout for the container's width. Returns true if the layout changed. */
+  #measure(): boolean {
+    const before = this.#width;
+    if (this.host.clientWidth > 0) this.#width = this.host.clientWidth < MIN_WIDE_WIDTH ? "narrow" : "wide";
+    return this.#width !== before;
+  }
+
+  #onResize(): void {
+    const last = this.#last;
+    if (!this.#measure() || last === null) return;
+    // Use a separate key, so that this request does not supersede one that `show` is waiting for.
+    this.#request(last, `${this.#requestKey} again`).then((response) => this.#last === last && this.#draw(response), () => undefined);
+  }
+}

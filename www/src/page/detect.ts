@@ -1,0 +1,30 @@
+/** Detects the type of an input. Values select cluster mode; manifests and config files select post-render mode. */
+
+import { EngineError, type Engine } from "../engine/engine";
+import type { Mode } from "../state/state";
+import { VALUES_FILE } from "./context";
+
+/** Matches a top-level `apiVersion`, except `rmq.dev`: a resource of that API group holds values. */
+export const MANIFEST_PATTERN = /^(\{\s*)?"?apiVersion"?\s*:(?!\s*["']?rmq\.dev)/m;
+
+/** Returns true if the text may contain Kubernetes objects. Config files and plain values do not. */
+export function hasObjects(text: string): boolean {
+  return text.includes("apiVersion");
+}
+
+export async function detectMode(engine: Engine, text: string): Promise<Mode> {
+  if (MANIFEST_PATTERN.test(text)) return "post-render";
+  const files = [{ name: VALUES_FILE, text }];
+  try {
+    const error = (await engine.run("render", { cluster: { values: files } })).diagnostics.find(({ severity }) => severity === "error");
+    if (error === undefined) return "cluster";
+    // `lint` also recognizes config files and other charts' values, so it repeats the error only for rmq values.
+    const { diagnostics } = await engine.run("lint", { files });
+    const isSameError = diagnostics.some(({ code, message }) => code === error.code && message === error.message);
+    return isSameError && error.name !== "other-format" ? "cluster" : "post-render";
+  } catch (error) {
+    // The page already shows a notice if the module is unavailable.
+    if (!(error instanceof EngineError)) throw error;
+    return "cluster";
+  }
+}

@@ -1,0 +1,28 @@
+/** The divider between the two panes. It can be dragged, or moved with the arrow keys. */
+
+import { h } from "../dom";
+
+const [MIN_WIDTH, MAX_WIDTH, STEP] = [320, 960, 24];
+
+/** Creates the divider, which sets the width of the left pane. */
+export function createSplitter(label: string): HTMLElement {
+  let width = 472;
+  const splitter = h("div", { class: "grip", role: "separator", tabindex: 0, "aria-orientation": "vertical", "aria-label": label, "aria-valuemin": MIN_WIDTH, "aria-valuemax": MAX_WIDTH });
+  const setWidth = (requested: number) => {
+    width = Math.min(Math.max(requested, MIN_WIDTH), MAX_WIDTH);
+    splitter.setAttribute("aria-valuenow", String(width));
+    splitter.parentElement?.style.setProperty("--left", `${width}px`);
+  };
+  splitter.setAttribute("aria-valuenow", String(width));
+  splitter.addEventListener("pointerdown", (event) => splitter.setPointerCapture(event.pointerId));
+  splitter.addEventListener("pointermove", (event) => {
+    if (splitter.hasPointerCapture(event.pointerId)) setWidth(event.clientX);
+  });
+  splitter.addEventListener("keydown", (event) => {
+    const delta = { ArrowLeft: -STEP, ArrowRight: STEP }[event.key];
+    if (delta === undefined) return;
+    event.preventDefault();
+    setWidth(width + delta);
+  });
+  return splitter;
+}
