@@ -1,4 +1,4 @@
-//! Kubernetes objects as YAML: multi-document input, schema validation, patches and scalar types.
+//! Kubernetes objects as YAML: multi-document input, typed views, schema validation, patches and scalar types.
 
 pub mod digest;
 pub mod documents;
@@ -6,6 +6,7 @@ pub mod patch;
 mod port_range;
 mod quantity;
 pub mod schema;
+pub(crate) mod view;
 
 pub use port_range::PortRange;
 pub use quantity::Quantity;

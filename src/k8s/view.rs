@@ -1,0 +1,192 @@
+//! Typed views of the Pod spec in a workload.
+//!
+//! A view borrows a [`Node`], so every field keeps its source location. Views do not validate: a list that is absent
+//! or has another type is empty. Only fields that several modules read have a method. A view dereferences to its node
+//! for all others.
+
+use std::ops::Deref;
+
+use crate::yaml::{FieldPath, Node, Value};
+
+/// The path to the Pod spec in a Deployment, StatefulSet, DaemonSet, `ReplicaSet` or Job.
+pub(crate) const POD_SPEC: [&str; 3] = ["spec", "template", "spec"];
+
+/// The built-in kinds that contain a Pod spec.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum WorkloadKind {
+    Pod,
+    PodTemplate,
+    ReplicationController,
+    ReplicaSet,
+    Deployment,
+    StatefulSet,
+    DaemonSet,
+    Job,
+    CronJob,
+}
+
+impl WorkloadKind {
+    /// Parses the `kind` of an object. Returns `None` for any other kind, including custom resources.
+    pub(crate) fn from_name(kind: &str) -> Option<Self> {
+        Some(match kind {
+            "Pod" => Self::Pod,
+            "PodTemplate" => Self::PodTemplate,
+            "ReplicationController" => Self::ReplicationController,
+            "ReplicaSet" => Self::ReplicaSet,
+            "Deployment" => Self::Deployment,
+            "StatefulSet" => Self::StatefulSet,
+            "DaemonSet" => Self::DaemonSet,
+            "Job" => Self::Job,
+            "CronJob" => Self::CronJob,
+            _ => return None,
+        })
+    }
+
+    /// Returns the keys that lead from an object of this kind to its Pod spec.
+    pub(crate) const fn pod_spec_keys(self) -> &'static [&'static str] {
+        match self {
+            Self::Pod => &["spec"],
+            Self::PodTemplate => &["template", "spec"],
+            Self::CronJob => &["spec", "jobTemplate", "spec", "template", "spec"],
+            Self::ReplicationController
+            | Self::ReplicaSet
+            | Self::Deployment
+            | Self::StatefulSet
+            | Self::DaemonSet
+            | Self::Job => &POD_SPEC,
+        }
+    }
+}
+
+/// The spec of a Pod or of a Pod template.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PodSpec<'a>(&'a Node);
+
+impl<'a> PodSpec<'a> {
+    pub(crate) fn new(node: &'a Node) -> Self {
+        Self(node)
+    }
+
+    /// Returns the Pod spec of an object of any kind, with its path.
+    ///
+    /// The shape of the object decides, not its `kind`, so that custom resources with a Pod template are included.
+    pub(crate) fn find(object: &'a Node) -> Option<(FieldPath, Self)> {
+        use WorkloadKind::{CronJob, Deployment, Pod, PodTemplate};
+        Self::find_at(object, &[Deployment, CronJob, PodTemplate, Pod].map(WorkloadKind::pod_spec_keys))
+    }
+
+    /// Returns the first of these paths that leads to a mapping with a `containers` list, and that mapping.
+    pub(crate) fn find_at(object: &'a Node, paths: &[&[&str]]) -> Option<(FieldPath, Self)> {
+        paths.iter().find_map(|keys| {
+            let spec = keys.iter().try_fold(object, |node, key| node.get(key))?;
+            spec.get("containers")?.as_sequence()?;
+            Some((keys.iter().fold(FieldPath::root(), |path, key| path.key(*key)), Self(spec)))
+        })
+    }
+
+    /// Returns the node. Unlike a dereference, the result can outlive the view.
+    pub(crate) fn node(self) -> &'a Node {
+        self.0
+    }
+
+    pub(crate) fn containers(self) -> impl ExactSizeIterator<Item = Container<'a>> + Clone {
+        self.0.items("containers").iter().map(Container)
+    }
+
+    pub(crate) fn init_containers(self) -> impl ExactSizeIterator<Item = Container<'a>> + Clone {
+        self.0.items("initContainers").iter().map(Container)
+    }
+
+    /// Returns the init containers, then the regular containers. Ephemeral containers are not included.
+    pub(crate) fn all_containers(self) -> impl Iterator<Item = Container<'a>> + Clone {
+        self.init_containers().chain(self.containers())
+    }
+
+    pub(crate) fn volumes(self) -> &'a [Node] {
+        self.0.items("volumes")
+    }
+
+    /// Returns the `hostNetwork` field if it is `true`.
+    pub(crate) fn host_network(self) -> Option<&'a Node> {
+        self.0.get("hostNetwork").filter(|flag| flag.value == Value::Bool(true))
+    }
+
+    /// Returns a field of the Pod's `securityContext`.
+    pub(crate) fn security_context(self, field: &str) -> Option<&'a Node> {
+        self.0.get("securityContext")?.get(field)
+    }
+}
+
+/// A container in a [`PodSpec`].
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Container<'a>(&'a Node);
+
+impl<'a> Container<'a> {
+    pub(crate) fn new(node: &'a Node) -> Self {
+        Self(node)
+    }
+
+    /// Returns the node. Unlike a dereference, the result can outlive the view.
+    pub(crate) fn node(self) -> &'a Node {
+        self.0
+    }
+
+    pub(crate) fn name(self) -> Option<&'a str> {
+        self.0.get("name")?.as_str()
+    }
+
+    pub(crate) fn image(self) -> Option<&'a str> {
+        self.0.get("image")?.as_str()
+    }
+
+    pub(crate) fn command(self) -> &'a [Node] {
+        self.0.items("command")
+    }
+
+    pub(crate) fn args(self) -> &'a [Node] {
+        self.0.items("args")
+    }
+
+    /// Returns the items of `command`, then those of `args`.
+    pub(crate) fn command_line(self) -> impl Iterator<Item = &'a Node> + Clone {
+        self.command().iter().chain(self.args())
+    }
+
+    pub(crate) fn env(self) -> &'a [Node] {
+        self.0.items("env")
+    }
+
+    pub(crate) fn ports(self) -> &'a [Node] {
+        self.0.items("ports")
+    }
+
+    pub(crate) fn volume_mounts(self) -> &'a [Node] {
+        self.0.items("volumeMounts")
+    }
+
+    /// Returns the `preStop` hook.
+    pub(crate) fn pre_stop(self) -> Option<&'a Node> {
+        self.0.get("lifecycle")?.get("preStop")
+    }
+
+    /// Returns a field of the container's own `securityContext`, without falling back to the Pod's.
+    pub(crate) fn security_context(self, field: &str) -> Option<&'a Node> {
+        self.0.get("securityContext")?.get(field)
+    }
+}
+
+impl Deref for PodSpec<'_> {
+    type Target = Node;
+
+    fn deref(&self) -> &Node {
+        self.0
+    }
+}
+
+impl Deref for Container<'_> {
+    type Target = Node;
+
+    fn deref(&self) -> &Node {
+        self.0
+    }
+}
