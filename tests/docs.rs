@@ -152,9 +152,9 @@ fn github_runs_the_first_message_of_the_readme() {
 fn the_readme_names_the_versions_that_tests_run() {
     let mut files = [
         "tests/tools/kubernetes/go.mod",
-        "xtask/src/judges/go.rs",
-        "xtask/src/judges/nodes/mod.rs",
-        "xtask/src/judges/rocketmq.rs",
+        "xtask/src/tools/go.rs",
+        "xtask/src/tools/nodes/mod.rs",
+        "xtask/src/tools/rocketmq.rs",
     ]
     .map(|file| root().join(file))
     .to_vec();

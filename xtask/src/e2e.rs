@@ -8,14 +8,14 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use crate::build::{self, Profile};
-use crate::clients::CLUSTERS;
+use crate::conformance::clients::CLUSTERS;
 use crate::dist;
-use crate::judges::clients::{Program, built};
-use crate::judges::go::{self, Compiler};
-use crate::judges::{kubernetes, nodes, prometheus, rocketmq, types};
-use crate::needs::{self, Need};
+use crate::prerequisites::{self, Need};
 use crate::process::{self, cargo};
+use crate::support::build::{self, Profile};
+use crate::tools::clients::{Program, built};
+use crate::tools::go::{self, Compiler};
+use crate::tools::{kubernetes, nodes, prometheus, rocketmq, types};
 
 /// What the proof needs of the machine.
 pub const NEEDS: &[Need] = &[
@@ -70,7 +70,7 @@ pub fn fetch() -> Result<()> {
 
 /// Builds everything that these arguments need and returns the call, still without them.
 fn prepared(args: &[String]) -> Result<Command> {
-    needs::demand(NEEDS)?;
+    prerequisites::demand(NEEDS)?;
     let program = program()?;
     let needed = String::from_utf8(process::output(Command::new(&program).arg("--tools").args(args))?)?;
     let mut command = Command::new(program);
@@ -92,7 +92,7 @@ fn tools(needed: &str) -> Result<serde_json::Value> {
     let has = |tool: &str| needed.lines().any(|line| line == tool);
     let is_real = has("real-nodes");
     if is_real {
-        needs::demand(REAL_NEEDS)?;
+        prerequisites::demand(REAL_NEEDS)?;
     }
     let versions = needed.lines().filter_map(|line| line.strip_prefix("rocketmq "));
     let mut servers = BTreeMap::new();

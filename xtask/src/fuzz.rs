@@ -9,9 +9,9 @@ use std::process::Command;
 use anyhow::{Result, bail, ensure};
 use casebook::Case;
 
-use crate::judges::go_oracle;
-use crate::needs::{self, Need};
+use crate::prerequisites::{self, Need};
 use crate::process;
+use crate::tools::go_oracle;
 
 /// The targets, each with what it tries.
 const TARGETS: &[(&str, &str)] = &[
@@ -69,7 +69,7 @@ struct Target {
 
 impl Target {
     fn build(name: &str) -> Result<Self> {
-        needs::demand(&[Need::CxxCompiler])?;
+        prerequisites::demand(&[Need::CxxCompiler])?;
         let (root, sources) = (process::project_root(), process::project_root().join("tests/fuzz"));
         let target = root.join("target/fuzz");
         lock(&root.join("Cargo.lock"), &sources.join("Cargo.lock"))?;
@@ -78,7 +78,7 @@ impl Target {
         cargo.arg("--manifest-path").arg(sources.join("Cargo.toml")).arg("--target-dir").arg(&target);
         process::step("build the target", || process::run(cargo.env("RUSTFLAGS", COVERAGE)))?;
         let oracle = if name == "reader" {
-            needs::demand(&[Need::Go])?;
+            prerequisites::demand(&[Need::Go])?;
             Some(go_oracle::build()?)
         } else {
             None

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail, ensure};
 use rmq::rocketmq::Version;
 
-use crate::judges::rocketmq::Release;
 use crate::process;
+use crate::tools::rocketmq::Release;
 
 const DATA: &str = "src/rocketmq/keys/data";
 

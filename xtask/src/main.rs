@@ -1,38 +1,34 @@
-//! Tasks of the project itself; `cargo xtask help` lists them.
+//! The project's development tasks. `cargo xtask help` lists them.
+//!
+//! - Tasks: `test` (which also runs `prove`), `bench`, `codegen`, `dist`, `e2e`, `fuzz`, `keys`, `launcher` and `web`.
+//! - Test steps: `conformance` checks `rmq` against real programs, and `differential` does so with mutated inputs.
+//! - Shared code: `tools` builds and caches those programs, `prerequisites` checks and installs what the host must
+//!   provide, and `support` builds `rmq` itself.
+//!
+//! `xtask/crates` holds the programs that are compiled separately, and `common`, the library that some of them share.
 
 mod bench;
-mod build;
-mod clients;
 mod codegen;
-mod config_reader;
+mod conformance;
+mod differential;
 mod dist;
 mod e2e;
 mod fuzz;
-mod helm_chart;
-mod helm_plugins;
-mod helm_values;
-mod import_acl;
-mod judges;
 mod keys;
-mod kubectl_plugin;
-mod kustomize;
 mod launcher;
-mod mutants;
-mod needs;
-mod npm;
-mod page;
-mod parity;
-mod patches;
-mod system;
+mod prerequisites;
+mod support;
 mod test;
-mod wasm_opt;
-mod workflows;
+mod tools;
+mod web;
 
 use std::process::ExitCode;
 
 use anyhow::Context as _;
-use build::Profile;
 use common::{cache, process};
+use support::build::Profile;
+// Only for `tools/nodes/image.rs`: its source text is a cache key, so editing its import would rebuild the node images.
+use tools as judges;
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
@@ -51,18 +47,18 @@ fn run(args: &[String]) -> anyhow::Result<()> {
     match task {
         "test" => test::test(rest),
         "prove" => test::prove(rest),
-        "web" => page::run(rest),
+        "web" => web::run(rest),
         "dist" => dist::run(rest),
         "release" => dist::release::run(rest),
         "launcher" => launch(rest),
         "bench" => bench::run(rest),
         "codegen" => codegen::run(rest),
-        "judges" => judges::run(rest),
+        "judges" => tools::run(rest),
         "e2e" => e2e::run(rest),
         "fuzz" => fuzz::run(rest),
-        "go-oracle" => judges::go_oracle::check(match flag {
-            Some("--bless") => judges::go_oracle::Goldens::Bless,
-            _ => judges::go_oracle::Goldens::Check,
+        "go-oracle" => tools::go_oracle::check(match flag {
+            Some("--bless") => tools::go_oracle::Goldens::Bless,
+            _ => tools::go_oracle::Goldens::Check,
         }),
         "keys" => keys::generate(match flag {
             Some("--check") => keys::Tables::Check,

@@ -1,4 +1,4 @@
-# Patches that `kubectl patch` and `patches:` of the values must make the same of; xtask/src/patches.rs reads them.
+# Patches for which `kubectl patch` and `patches:` in the values must agree. Read by xtask/src/conformance/patches.rs.
 - {name: a label, kind: StatefulSet, object: mq-broker, part: strategic, patch: {metadata: {labels: {a: b}}}}
 - {name: a field is taken away, kind: StatefulSet, object: mq-broker, part: strategic, patch: {spec: {minReadySeconds: null}}}
 - name: a container by its name

@@ -8,7 +8,7 @@ use anyhow::Result;
 use super::measure::{self, Subject};
 use super::millis;
 use super::scale::{MOST_GROWTH, SPAWNS, file, row};
-use crate::build::{self, Profile};
+use crate::support::build::{self, Profile};
 
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 

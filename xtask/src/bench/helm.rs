@@ -5,13 +5,14 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use crate::judges::go::{self, Compiler};
-use crate::needs::{self, Need};
-use crate::{build, process};
+use crate::prerequisites::{self, Need};
+use crate::process;
+use crate::support::build;
+use crate::tools::go::{self, Compiler};
 
 /// Returns Helm in this version, built with the default compiler flags.
 pub fn program(module: &str) -> Result<PathBuf> {
-    needs::demand(&[Need::Go])?;
+    prerequisites::demand(&[Need::Go])?;
     go::installed("helm", module, Compiler::Default)
 }
 

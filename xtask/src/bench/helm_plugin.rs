@@ -8,9 +8,9 @@ use anyhow::Result;
 
 use super::measure::{self, Subject};
 use super::{helm, millis};
-use crate::build::{self, Profile};
 use crate::dist;
-use crate::judges::go::HELM;
+use crate::support::build::{self, Profile};
+use crate::tools::go::HELM;
 
 /// Helm compiles it at the first call: more bytes are more time.
 const LARGEST: u64 = 3_000_000;

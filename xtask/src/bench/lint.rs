@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use super::measure::{self, Subject};
 use super::millis;
-use crate::build::{self, Profile};
-use crate::judges::go::{self, Compiler, KUBECONFORM};
+use crate::support::build::{self, Profile};
+use crate::tools::go::{self, Compiler, KUBECONFORM};
 
 /// The cluster that stands there again and again, each time in a namespace of its own.
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");

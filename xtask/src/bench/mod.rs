@@ -17,8 +17,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use crate::build::{self, Profile};
-use crate::judges::go::HELM;
+use crate::support::build::{self, Profile};
+use crate::tools::go::HELM;
 use crate::{e2e, launcher, process};
 use measure::{Samples, Subject};
 

@@ -6,9 +6,10 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
 use super::size::gzip;
-use crate::build::Profile;
-use crate::needs::{self, Need, chromium};
-use crate::{npm, page, process};
+use crate::prerequisites::{self, Need, chromium};
+use crate::support::build::Profile;
+use crate::support::npm;
+use crate::{process, web};
 
 /// The first load takes at most so many bytes of wasm, compressed, and of everything else together.
 const MOST_WASM: usize = 650_000;
@@ -46,8 +47,8 @@ struct Typing {
 
 /// Builds the page, measures it and prints; returns true when every budget is met.
 pub fn print() -> Result<bool> {
-    needs::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Chromium])?;
-    let built = page::build(Profile::Dist)?;
+    prerequisites::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Chromium])?;
+    let built = web::build(Profile::Dist)?;
     let measured = measure(&built.site)?;
     let is_small = sizes(&built.site, &measured.cold.loaded)?;
     println!("\nfrom a key to the panel that shows its result, in ms, Chromium {}, in turns", measured.chromium);

@@ -8,8 +8,8 @@ use anyhow::Result;
 use super::measure::{self, Subject};
 use super::millis;
 use super::scale::{MOST_GROWTH, SPAWNS, file, row, stored_brokers};
-use crate::build::{self, Profile};
 use crate::process;
+use crate::support::build::{self, Profile};
 
 /// The size of each of the two larger files, in bytes. The smaller ones are a quarter of that.
 const SIZE: usize = 10 << 20;

@@ -9,7 +9,7 @@ use rmq::values::{API_VERSION, KIND};
 
 use super::measure::{self, Subject};
 use super::millis;
-use crate::build::{self, Profile};
+use crate::support::build::{self, Profile};
 
 /// How many objects each side has; four times as many may take a little more than four times the CPU.
 const OBJECTS: [usize; 2] = [500, 2000];

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use crate::build::{self, Profile};
+use crate::support::build::{self, Profile};
 use crate::{launcher, process};
 
 /// Builds what is shipped and prints the sizes; what the page loads is measured by [`super::page`].

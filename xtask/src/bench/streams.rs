@@ -8,9 +8,9 @@ use anyhow::{Context, Result, ensure};
 
 use super::measure::{self, Subject};
 use super::millis;
-use crate::build::{self, Profile};
-use crate::judges::go::{self, Compiler};
 use crate::process;
+use crate::support::build::{self, Profile};
+use crate::tools::go::{self, Compiler};
 
 /// Documents of a stream.
 const DOCUMENTS: usize = 1280;

@@ -7,12 +7,12 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use super::{Shipped, VERSION, release, ship};
-use crate::build::{self, Profile};
-use crate::judges::go::{self, Compiler};
-use crate::judges::scripts;
-use crate::needs::Need;
+use crate::prerequisites::Need;
 use crate::process;
-use crate::system::System;
+use crate::support::build::{self, Profile};
+use crate::support::system::System;
+use crate::tools::go::{self, Compiler};
+use crate::tools::scripts;
 
 /// What it needs of the machine: root for the image, whose files become the root of a process.
 pub const NEEDS: &[Need] = &[

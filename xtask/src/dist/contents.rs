@@ -8,8 +8,8 @@ use anyhow::{Context, Result};
 
 use super::package::{Mode, Package, Root};
 use super::{Fill, Kind, with_version};
-use crate::build::{self, Profile};
-use crate::system::System;
+use crate::support::build::{self, Profile};
+use crate::support::system::System;
 use crate::{launcher, process};
 
 /// What can complete, each with the name under which it looks for our script.
@@ -65,7 +65,7 @@ fn chart(package: &mut Package, _: Profile, _: System) -> Result<()> {
 
 /// The page in one file, and the folder for a web server.
 fn page(package: &mut Package, profile: Profile, _: System) -> Result<()> {
-    let page = crate::page::build(profile)?;
+    let page = crate::web::build(profile)?;
     package.copy("rmq-page.html", Mode::Plain, &page.file)?;
     add_folder(package, "site/", &page.site)
 }

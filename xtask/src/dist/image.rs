@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use super::package::{Mode, Package, Root};
 use super::{VERSION, sum_of, tar_of};
-use crate::build::{self, Profile};
-use crate::system::System;
+use crate::support::build::{self, Profile};
+use crate::support::system::System;
 
 /// Where the program lies, which is on the PATH.
 const FOLDER: &str = "usr/local/bin";

@@ -8,7 +8,8 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::VERSION;
-use crate::{npm, process};
+use crate::process;
+use crate::support::npm;
 
 /// The crates of which something is shipped.
 const SHIPPED: [&str; 4] = ["rmq", "rmq-helm-wasm", "rmq-launcher", "rmq-web"];

@@ -15,10 +15,10 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 
-use crate::build::{self, Profile};
-use crate::needs::{self, Need};
+use crate::prerequisites::{self, Need};
 use crate::process;
-use crate::system::System;
+use crate::support::build::{self, Profile};
+use crate::support::system::System;
 pub use contents::COMPLETIONS;
 use package::{Mode, Package, Root, tar_of};
 
@@ -90,7 +90,7 @@ pub fn run(args: &[String]) -> Result<()> {
         bail!("usage: cargo xtask dist");
     }
     // Apple's tools build for all of their machines.
-    needs::demand(if cfg!(target_os = "linux") { NEEDS } else { &[] })?;
+    prerequisites::demand(if cfg!(target_os = "linux") { NEEDS } else { &[] })?;
     let shipped = ship(Profile::Dist)?;
     release::finish(&shipped.folder, None, None)?;
     print!("{}", std::fs::read_to_string(shipped.folder.join(CHECKSUMS))?);

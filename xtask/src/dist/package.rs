@@ -105,7 +105,7 @@ pub fn tar_of<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])
 /// Unpacks an archive in place of what was there and returns the folder with the package's files.
 pub fn unpack(archive: &[u8], root: Root, parent: &Path, name: &str) -> Result<PathBuf> {
     let folder = parent.join(name);
-    crate::build::emptied(&folder)?;
+    crate::support::build::emptied(&folder)?;
     let place = if root == Root::Folder { parent } else { &folder };
     let mut files = tar::Archive::new(flate2::read::GzDecoder::new(archive));
     files.unpack(place).with_context(|| format!("cannot unpack {name} in {}", place.display()))?;

@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context as _, Result, ensure};
 
 use super::{NAMES, first_difference, same::PRELUDE, start};
-use crate::build::{self, Profile};
+use crate::support::build::{self, Profile};
 
 /// `disk` is a disk of its own, `fill` leaves no room on it.
 const DISK: &str =

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::build::{self, Profile};
-use crate::system::System;
+use crate::support::build::{self, Profile};
+use crate::support::system::System;
 use crate::{cache, process};
 
 /// The program under the names by which kubectl and Helm find it.

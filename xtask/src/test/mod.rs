@@ -3,6 +3,7 @@
 mod rust;
 mod steps;
 mod summary;
+mod workflows;
 
 use std::panic::catch_unwind;
 use std::thread::JoinHandle;
@@ -11,7 +12,7 @@ use std::time::Instant;
 use anyhow::{Result, bail};
 
 use crate::bench::measure::cpu_of_children;
-use crate::needs::Needs;
+use crate::prerequisites::Needs;
 use steps::{STEPS, Step, When};
 use summary::{Line, Outcome, Summary};
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::needs::Lack;
+use crate::prerequisites::Lack;
 
 /// What came of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]

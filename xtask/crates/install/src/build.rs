@@ -1,0 +1,121 @@
+//! Builds the WebAssembly module and the launcher that runs it, and reports progress.
+
+use std::env::consts::{ARCH, OS};
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, anyhow, ensure};
+
+use crate::layout::MODULE;
+
+/// What is installed.
+pub struct Plugins {
+    pub launcher: PathBuf,
+    /// The module, compiled to machine code.
+    pub module: PathBuf,
+}
+
+/// The state that the concurrent builds share.
+#[derive(Default)]
+struct Progress {
+    crates: AtomicUsize,
+    has_failed: AtomicBool,
+}
+
+pub fn plugins() -> Result<Plugins> {
+    let (start, progress) = (Instant::now(), Progress::default());
+    eprintln!(
+        "[1/3] Building rmq for WebAssembly, and its runtime. The first build takes about six minutes on two cores."
+    );
+    // Each build has long phases that use one core, so two run at once.
+    let guest = || progress.build("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
+    let host = || Ok((progress.build("--package sandbox")?, progress.build("--package rmq-launcher")?));
+    let (wasm, host): (Result<PathBuf>, Result<(PathBuf, PathBuf)>) = thread::scope(|scope| {
+        let (guest, host) = (scope.spawn(guest), scope.spawn(host));
+        let status = || format!("{} crates compiled", progress.crates.load(Relaxed));
+        report_until(start, status, || guest.is_finished() && host.is_finished());
+        let panicked = |_| anyhow!("a build thread panicked");
+        (guest.join().map_err(panicked).flatten(), host.join().map_err(panicked).flatten())
+    });
+    let (wasm, (compiler, launcher)) = (wasm?, host?);
+
+    eprintln!("[2/3] Compiling the module to machine code, so that it starts quickly");
+    // The directory of `cargo xtask prove launcher`: the tests check the same file.
+    let directory = launcher.ancestors().nth(2).context("cargo reported no target directory")?.join("launcher-dev");
+    std::fs::create_dir_all(&directory).with_context(|| format!("cannot create {}", directory.display()))?;
+    let module = directory.join(MODULE);
+    let mut command = Command::new(&compiler);
+    command.arg("compile").args([&wasm, &module]).arg(format!("{ARCH}-{OS}"));
+    let mut child = command.spawn().with_context(|| format!("cannot run {}", compiler.display()))?;
+    report_until(start, || "still compiling".to_owned(), || !matches!(child.try_wait(), Ok(None)));
+    ensure!(child.wait()?.success(), "cannot compile {}; nothing was installed", wasm.display());
+    Ok(Plugins { launcher, module })
+}
+
+/// Prints the elapsed time and a status line every 15 seconds.
+fn report_until(start: Instant, status: impl Fn() -> String, mut is_done: impl FnMut() -> bool) {
+    let mut last = Instant::now();
+    while !is_done() {
+        thread::sleep(Duration::from_millis(50));
+        if last.elapsed() >= Duration::from_secs(15) {
+            last = Instant::now();
+            let seconds = start.elapsed().as_secs();
+            eprintln!("      {}:{:02}  {}", seconds / 60, seconds % 60, status());
+        }
+    }
+}
+
+impl Progress {
+    /// Runs `cargo build`, and returns the executable. Stops early if the other build has failed.
+    fn build(&self, args: &str) -> Result<PathBuf> {
+        let result = self.run_cargo(args);
+        self.has_failed.fetch_or(result.is_err(), Relaxed);
+        result.context("the build failed, and nothing was installed")
+    }
+
+    fn run_cargo(&self, args: &str) -> Result<PathBuf> {
+        let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        cargo.args(["build", "--quiet", "--locked", "--message-format=json-render-diagnostics"]).args(args.split(' '));
+        cargo.current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")).stdout(Stdio::piped());
+        let mut child = cargo.spawn().context("cannot run cargo")?;
+        let mut program = None;
+        for line in BufReader::new(child.stdout.take().context("cargo has no output")?).lines() {
+            let line = line?;
+            if self.has_failed.load(Relaxed) {
+                child.kill()?;
+            }
+            self.crates.fetch_add(usize::from(line.contains(r#""reason":"compiler-artifact""#)), Relaxed);
+            program = executable(&line).or(program);
+        }
+        ensure!(child.wait()?.success(), "see cargo's messages above");
+        program.context("cargo reported no executable")
+    }
+}
+
+/// Returns the `executable` of a message from cargo. A JSON crate would add to every user's build time.
+fn executable(message: &str) -> Option<PathBuf> {
+    let (mut letters, mut path) = (message.rsplit_once(r#""executable":""#)?.1.chars(), String::new());
+    loop {
+        match letters.next()? {
+            '"' => return Some(path.into()),
+            '\\' => path.push(letters.next()?),
+            letter => path.push(letter),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_executable_is_unescaped() {
+        assert_eq!(executable(r#"{"executable":"/a \"b\"\\/队列","fresh":true}"#), Some(r#"/a "b"\/队列"#.into()));
+        assert_eq!(executable(r#"{"executable":null,"fresh":true}"#), None);
+    }
+}

@@ -1,0 +1,134 @@
+//! Writes and removes the files of an installation. Files that it did not create are never overwritten or removed.
+
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::build::Plugins;
+use crate::layout::{COMPLETION, Layout, Link, MODULE, POST_RENDERER};
+
+const HELM_PLUGIN: &str = include_str!("../../../../packaging/rmq-post-renderer.plugin.yaml");
+
+/// What is at the path of a link before the installation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Existing {
+    /// Nothing, or the link of an earlier installation.
+    Free,
+    /// A symbolic link to the native `rmq`, as earlier instructions had users create.
+    LinkToNative,
+    Foreign,
+}
+
+fn existing(link: &Link) -> Existing {
+    match fs::read_link(&link.path) {
+        Ok(target) if target == link.target => Existing::Free,
+        Ok(target) if link.is_required && target.ends_with("rmq") => Existing::LinkToNative,
+        Err(_) if !link.path.exists() => Existing::Free,
+        _ => Existing::Foreign,
+    }
+}
+
+/// Fails if the installation would overwrite another program, or cannot write to its directories.
+pub fn check(layout: &Layout) -> Result<()> {
+    for link in layout.links().iter().filter(|link| link.is_required) {
+        let path = link.path.display();
+        ensure!(
+            existing(link) != Existing::Foreign,
+            "{path} exists, and `cargo xtask install` did not create it; remove it, or pass --prefix DIR"
+        );
+    }
+    for directory in [&layout.bin, &layout.data] {
+        // The nearest ancestor that exists, so that a failed build leaves no directories behind.
+        let probe = directory.ancestors().find(|path| path.exists()).unwrap_or(directory).join(".rmq-install");
+        let written = fs::write(&probe, "").and_then(|()| fs::remove_file(&probe));
+        written.with_context(|| format!("cannot write to {}; pass --prefix DIR", directory.display()))?;
+    }
+    Ok(())
+}
+
+/// Installs the plugins, and returns each link with what was there before.
+pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, Existing)>> {
+    check(layout)?;
+    for launcher in layout.launchers() {
+        replace(&launcher.with_file_name(MODULE), |part| fs::copy(&plugins.module, part).map(drop))?;
+        replace(&launcher, |part| fs::copy(&plugins.launcher, part).map(drop))?;
+    }
+    let metadata = HELM_PLUGIN.replace("{version}", env!("CARGO_PKG_VERSION"));
+    replace(&layout.helm_plugin().join("plugin.yaml"), |part| fs::write(part, metadata))?;
+    let script = run_installed(layout, &["completion", "kubectl"])?;
+    replace(&layout.kubectl().join(COMPLETION), |part| {
+        fs::write(part, script)?;
+        fs::set_permissions(part, fs::metadata(&plugins.launcher)?.permissions())
+    })?;
+    let mut links = Vec::new();
+    for link in layout.links() {
+        let before = existing(&link);
+        if before != Existing::Foreign {
+            replace(&link.path, |part| symlink(&link.target, part))?;
+        }
+        links.push((link, before));
+    }
+    Ok(links)
+}
+
+/// Runs the installed kubectl plugin, and returns its output.
+pub fn run_installed(layout: &Layout, args: &[&str]) -> Result<String> {
+    let [program, _] = layout.launchers();
+    let output = Command::new(&program).args(args).stdin(Stdio::null()).stderr(Stdio::inherit()).output();
+    let output = output.with_context(|| format!("cannot run {}", program.display()))?;
+    ensure!(output.status.success(), "{} failed: {}", program.display(), output.status);
+    Ok(String::from_utf8(output.stdout)?)
+}
+
+/// Creates a file under a temporary name and renames it: a running launcher has the old module mapped.
+fn replace(path: &Path, create: impl FnOnce(&Path) -> io::Result<()>) -> Result<()> {
+    let part = path.with_file_name(format!(".rmq-install-{}", std::process::id()));
+    let result = fs::create_dir_all(path.parent().unwrap_or(path))
+        .and_then(|()| create(&part))
+        .and_then(|()| fs::rename(&part, path));
+    if result.is_err() {
+        let _ = fs::remove_file(&part);
+    }
+    result.with_context(|| format!("cannot write {}", path.display()))
+}
+
+#[cfg(unix)]
+fn symlink(target: &Path, path: &Path) -> io::Result<()> {
+    std::os::unix::fs::symlink(target, path)
+}
+
+#[cfg(not(unix))]
+fn symlink(_: &Path, _: &Path) -> io::Result<()> {
+    Err(ErrorKind::Unsupported.into())
+}
+
+/// Removes an installation, and returns the paths that it removed.
+pub fn uninstall(layout: &Layout) -> Result<Vec<PathBuf>> {
+    let links = layout.links().map(|link| (link.path, link.target));
+    let registered = helm_plugin_directories().into_iter().map(|one| (one.join(POST_RENDERER), layout.helm_plugin()));
+    let is_ours = |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|found| found == *target);
+    let links = links.into_iter().chain(registered).filter(is_ours).map(|(path, _)| path);
+    let mut removed = Vec::new();
+    for path in links.chain(layout.files()) {
+        match fs::remove_file(&path) {
+            Ok(()) => removed.push(path.clone()),
+            Err(error) if error.kind() == ErrorKind::NotFound => {}
+            Err(error) => return Err(error).with_context(|| format!("cannot remove {}", path.display())),
+        }
+        for directory in path.ancestors().skip(1).take_while(|directory| directory.starts_with(&layout.data)) {
+            // Fails unless the directory is empty.
+            let _ = fs::remove_dir(directory);
+        }
+    }
+    Ok(removed)
+}
+
+/// Returns the directories in which `helm plugin install` may have created a link to the plugin.
+fn helm_plugin_directories() -> Vec<PathBuf> {
+    let output = Command::new("helm").args(["env", "HELM_PLUGINS"]).stdin(Stdio::null()).output();
+    let printed = output.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
+    std::env::split_paths(printed.trim()).filter(|path| path.is_absolute()).collect()
+}

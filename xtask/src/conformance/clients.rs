@@ -1,0 +1,48 @@
+//! `cargo xtask test clients`: every program that `rmq client` prints compiles, unchanged.
+
+use anyhow::Result;
+
+use crate::support::build::{self, Profile};
+use crate::tools::clients::{BY_PROXY, POSITIONS, REMOTING, built};
+
+/// Clusters with node ports, with the arguments that make them and the languages in which clients reach them: by names in
+/// each mode, by addresses, and through proxies.
+pub const CLUSTERS: [(&str, &str, &[&str]); 9] = [
+    ("three-nodes", "-f examples/three-nodes.yaml", REMOTING),
+    ("by-address", "-f examples/by-address.yaml", REMOTING),
+    ("proxies", "-f examples/proxies.yaml", BY_PROXY),
+    ("load-balancers", "-f examples/load-balancers.yaml", &["java", "java-grpc"]),
+    ("accounts", "-f examples/accounts.yaml", &["java", "java-grpc", "python"]),
+    ("host-network", "-f examples/host-network.yaml --set broker.groups=2", &["java"]),
+    (
+        "three-nodes-controller",
+        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,mode=controller",
+        REMOTING,
+    ),
+    (
+        "three-nodes-replicated",
+        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,mode=replicated",
+        REMOTING,
+    ),
+    (
+        "three-nodes-standalone",
+        "-f examples/three-nodes.yaml --set version=5.5.0,metrics.exporter=null,mode=standalone",
+        REMOTING,
+    ),
+];
+
+/// Compiles every program of these clusters; those that did not change since they last compiled are in the cache.
+pub fn run() -> Result<()> {
+    let rmq = build::native("rmq", Profile::Dev)?;
+    let mut count = 0;
+    for (_, arguments, languages) in CLUSTERS {
+        for language in languages {
+            for position in POSITIONS {
+                built(&rmq, arguments, position, language)?;
+                count += 1;
+            }
+        }
+    }
+    println!("    {count} programs compile with their own build files");
+    Ok(())
+}

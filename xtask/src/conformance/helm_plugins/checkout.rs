@@ -1,0 +1,117 @@
+//! Native installations from source: `cargo install --git URL` and `helm plugin install URL`, as the manual has them.
+
+use std::collections::BTreeSet;
+use std::os::unix::fs::symlink;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+
+use super::home::{Answer, Helm, VERSIONS, Version, rust_environment};
+use crate::process;
+use crate::support::build;
+
+/// Without cargo the hook says what to do, and Helm reports the failure.
+pub fn says_why(version: Version) -> Result<()> {
+    let helm = Helm::new(version, "no-cargo")?;
+    let (checkout, path) = (helm.home().join("checkout"), helm.home().join("path"));
+    for file in ["plugin.yaml", "packaging/build-helm-plugin.sh"] {
+        let to = checkout.join(file);
+        std::fs::create_dir_all(to.parent().unwrap_or(&checkout))?;
+        std::fs::copy(process::project_root().join(file), to)?;
+    }
+    std::fs::create_dir_all(&path)?;
+    symlink(process::find("sh").context("no sh")?, path.join("sh"))?;
+    let helm = helm.with_path(path);
+    let answer = helm.install(&checkout, &[])?;
+    answer.failure(1, "there is no cargo to build it", "a checkout without cargo")?;
+    ensure!(answer.stderr.contains("helm plugin uninstall rmq"), "no way out:\n{}", answer.stderr);
+    helm.call(&["plugin", "uninstall", "rmq"])?.success("the way out").map(drop)
+}
+
+/// The pages with installation commands.
+const PAGES: [&str; 3] = ["docs/install.md", "docs/lint.md", "docs/guides/gitops.md"];
+
+/// Runs every such command of the manual outside the checkout, with a local Git URL.
+pub fn from_git() -> Result<()> {
+    let scratch = std::env::temp_dir().join(format!("rmq-from-git-{}", std::process::id()));
+    build::emptied(&scratch)?;
+    let result = Source::new(&scratch).and_then(|source| source.check());
+    std::fs::remove_dir_all(&scratch)?;
+    result
+}
+
+/// A Git repository with the files of the work tree.
+struct Source<'a> {
+    scratch: &'a Path,
+    url: String,
+    commit: String,
+}
+
+impl<'a> Source<'a> {
+    fn new(scratch: &'a Path) -> Result<Self> {
+        let repository = scratch.join("rmq");
+        let git = |args: &str| {
+            let mut git = Command::new("git");
+            git.arg("--git-dir").arg(repository.join(".git")).arg("--work-tree").arg(process::project_root());
+            git.args(["-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]);
+            process::output(git.args(args.split(' ')).current_dir(process::project_root()))
+        };
+        process::output(Command::new("git").args(["init", "--quiet"]).arg(&repository))?;
+        git("add --all")?;
+        git("commit --quiet --no-verify --message=test")?;
+        let commit = String::from_utf8(git("rev-parse HEAD")?)?.trim().to_owned();
+        Ok(Self { scratch, url: format!("file://{}", repository.display()), commit })
+    }
+
+    fn check(&self) -> Result<()> {
+        let mut text = String::new();
+        for page in PAGES {
+            let page_text = std::fs::read_to_string(process::project_root().join(page))?;
+            ensure!(page_text.contains("cargo install --git"), "{page} does not say how to get rmq");
+            text += &page_text;
+        }
+        let lines = || text.lines().map(|line| line.trim_start_matches([' ', '-']).trim_start_matches("run: "));
+        let cargo: BTreeSet<&str> = lines().filter(|line| line.starts_with("cargo install --git")).collect();
+        for line in cargo {
+            process::step(line, || self.cargo_install(line))?;
+        }
+        let helm: Vec<&str> = lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
+        ensure!(helm.len() == VERSIONS.len(), "expected one command for each Helm, found {helm:?}");
+        VERSIONS
+            .into_iter()
+            .zip(helm)
+            .try_for_each(|(version, line)| process::step(line, || self.helm_install(version, line)))
+    }
+
+    fn cargo_install(&self, line: &str) -> Result<()> {
+        let home = self.scratch.join("home");
+        build::emptied(&home)?;
+        self.run(Command::new("sh").env("HOME", &home).env("CARGO_INSTALL_ROOT", home.join(".rmq")), line, &home)?;
+        let output = Answer::of(Command::new(home.join(".rmq/bin/rmq")).arg("version"))?.success("rmq version")?;
+        ensure!(output.ends_with("Runtime: native\n"), "{output}");
+        Ok(())
+    }
+
+    fn helm_install(&self, version: Version, line: &str) -> Result<()> {
+        let helm = Helm::new(version, "from-git")?;
+        // One path for both Helms, so that the second can reuse the build.
+        let data = self.scratch.join("helm");
+        let run = |line: &str| {
+            let mut shell = helm.run(Path::new("sh"));
+            shell.env("PATH", helm.path_with_helm(&[])?).env("HELM_DATA_HOME", &data);
+            self.run(&mut shell, line, self.scratch)
+        };
+        run(line)?;
+        let manifests = run("helm rmq render -n mq")?;
+        ensure!(manifests.contains("kind: StatefulSet"), "helm rmq renders no cluster:\n{manifests}");
+        run("helm plugin uninstall rmq").map(drop)
+    }
+
+    /// Runs a line with this user's Rust. The build is not optimised, which takes a fifth of the time.
+    fn run(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
+        shell.envs(rust_environment()).env("RMQ_URL", &self.url).env("RMQ_COMMIT", &self.commit);
+        shell.env("CARGO_TARGET_DIR", build::target().join("from-git")).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
+        Answer::of(shell.args(["-e", "-c", line]).current_dir(directory))?.success(line)
+    }
+}

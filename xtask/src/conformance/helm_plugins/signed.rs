@@ -1,0 +1,71 @@
+//! A release that is signed with a key of its own: Helm 4 and gpg find it right, and find one byte that differs.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::Result;
+
+use super::home::{Helm, Version, folder};
+use super::{Party, URL, archives::PLUGINS};
+use crate::support::build;
+use crate::{dist, process};
+
+/// The home of gpg, whose sockets need a short path; its agent ends with it.
+struct Gpg(PathBuf);
+
+impl Gpg {
+    fn new() -> Result<Self> {
+        use std::os::unix::fs::DirBuilderExt as _;
+        let home = std::env::temp_dir().join(format!("rmq-gpg-{}", std::process::id()));
+        std::fs::DirBuilder::new().mode(0o700).create(&home)?;
+        Ok(Self(home))
+    }
+
+    fn command(&self, program: impl AsRef<std::ffi::OsStr>, args: &[&str]) -> Command {
+        let mut command = Command::new(program);
+        command.args(args).env("GNUPGHOME", &self.0);
+        command
+    }
+}
+
+impl Drop for Gpg {
+    fn drop(&mut self) {
+        let _ = process::output(&mut self.command("gpgconf", &["--kill", "gpg-agent"]));
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+/// Signs copies of the archives as the workflow of a release does, and checks them as docs/releases.md says.
+pub fn check(party: &Party) -> Result<()> {
+    let helm = Helm::new(Version::Four, "signed")?;
+    let release = folder().join("signed-release");
+    build::emptied(&release)?;
+    for name in PLUGINS {
+        let archive = party.shipped.archive(name)?;
+        std::fs::copy(&archive, release.join(archive.file_name().unwrap_or_default()))?;
+    }
+    let gpg = Gpg::new()?;
+    let key = ["--batch", "--quiet", "--passphrase", "", "--quick-generate-key", "rmq of a test", "rsa3072", "sign"];
+    process::output(&mut gpg.command("gpg", &key))?;
+    let place = release.display().to_string();
+    process::output(&mut gpg.command(std::env::current_exe()?, &["release", &place, URL, "rmq"]))?;
+    let sums = format!("{}.asc", dist::CHECKSUMS);
+    process::output(gpg.command("gpg", &["--verify", &sums, dist::CHECKSUMS]).current_dir(&release))?;
+
+    let keyring = release.join("rmq.gpg").display().to_string();
+    for name in PLUGINS {
+        let archive = release.join(party.shipped.archive(name)?.file_name().unwrap_or_default());
+        helm.install(&archive, &["--keyring", &keyring])?.success("a signed archive")?;
+        helm.call(&["plugin", "uninstall", name])?.success("uninstall")?;
+        one_more_byte(&archive)?;
+        let refused = helm.install(&archive, &["--keyring", &keyring])?;
+        refused.failure(1, "sum does not match", "an archive that was changed after it was signed")?;
+    }
+    Ok(())
+}
+
+fn one_more_byte(archive: &Path) -> Result<()> {
+    let mut bytes = std::fs::read(archive)?;
+    bytes.push(0);
+    Ok(std::fs::write(archive, bytes)?)
+}

@@ -1,0 +1,217 @@
+//! Compares the permissions before and after `rmq import`, with the ACL checks in RocketMQ's published jars.
+//!
+//! The old checks read `plain_acl.yml`. The new ones read the files that the init container of a rendered broker writes.
+//! The new cluster must allow no additional request, and the same requests for each account that no warning names.
+//! The exceptions are in [`GAPS`].
+
+use std::collections::BTreeSet;
+use std::fmt::Write;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+
+use crate::process;
+use crate::support::build::{self, Profile};
+use crate::tools::rocketmq::{self, Release};
+
+/// 4.9.7 has the untyped YAML loader and restricts administrators. 5.2.0 does neither.
+const OLD: [&str; 2] = ["4.9.7", "5.2.0"];
+const NEW: [&str; 2] = ["5.3.3", "5.5.0"];
+const BROKER: &str = "rocketmq-broker-0";
+
+/// The last topic and the last group are missing from the metadata.
+const TOPICS: [&str; 4] = ["orders", "audit", "%DLQ%billing", "later"];
+const GROUPS: [&str; 3] = ["billing", "readers", "later"];
+
+/// What ACL 1.0 denies and ACL 2.0 allows, whatever the rules say. docs/accounts.md lists these.
+const GAPS: [&str; 3] = [
+    "known-gaps pw-known-gaps update-broker config",
+    "known-gaps pw-known-gaps update-group readers",
+    "known-gaps pw-known-gaps pull %RETRY%readers/billing",
+];
+
+/// Lines of the form `ACCOUNT PASSWORD ACTION RESOURCE`.
+type Requests = BTreeSet<String>;
+
+pub fn run() -> Result<()> {
+    let rmq = build::native("rmq", Profile::Dev)?;
+    let root = build::new_folder("import-acl")?;
+    let accounts = accounts()?;
+    let requests = requests(&accounts);
+    fs::write(root.join("requests"), &requests)?;
+    fs::write(root.join("plain_acl.yml"), &accounts)?;
+    let topic = json!({"perm": 6, "writeQueueNums": 4});
+    let metadata = json!({
+        "topicConfigTable": {"orders": topic, "audit": topic},
+        "subscriptionGroupTable": {"billing": {}, "readers": {}},
+    });
+    fs::write(root.join("metadata.json"), metadata.to_string())?;
+
+    let mut old = Vec::new();
+    for version in OLD {
+        let home = root.join(version);
+        write(&home.join("conf/plain_acl.yml"), &accounts)?;
+        old.push((version, allowed(version, &root, &home)?));
+    }
+    // Only an import with metadata can list the topics that a default permission covers.
+    for (version, files) in NEW.into_iter().zip([&["plain_acl.yml"][..], &["plain_acl.yml", "metadata.json"]]) {
+        let home = root.join(version);
+        let warnings = import(&rmq, &root, &home, files)?;
+        configure_broker(&rmq, &home, version)?;
+        let mut new = allowed(version, &root, &home)?;
+        for gap in GAPS {
+            let is_gap = new.remove(gap) && !old.iter().any(|(_, old)| old.contains(gap));
+            ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
+        }
+        let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
+        let exact = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
+        ensure!(exact >= 40, "only {exact} accounts are imported without a warning");
+        println!("    {exact} of {} accounts are imported without a warning", names.len());
+        for (old_version, old) in &old {
+            let lost = compare(old, &new, &warnings).with_context(|| format!("from {old_version} to {version}"))?;
+            let (all, before, after) = (requests.lines().count(), old.len(), new.len());
+            println!(
+                "    {old_version} to {version}: {all} requests, {before} allowed before, {after} after, {lost} lost"
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Returns the special cases, followed by every combination of a default permission, a named rule and `admin`.
+fn accounts() -> Result<String> {
+    let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
+    let kinds = [
+        ("defaultGroupPerm: SUB, defaultTopicPerm", "topicPerms", "orders"),
+        ("defaultTopicPerm: SUB, defaultGroupPerm", "groupPerms", "billing"),
+        ("defaultTopicPerm: SUB, defaultGroupPerm", "topicPerms", "%RETRY%billing"),
+    ];
+    let words = ["", "DENY", "PUB", "SUB", "PUB|SUB", "ANY"];
+    let pairs = words.iter().flat_map(|default| words.iter().map(move |named| (default, named)));
+    let cases = pairs.flat_map(|pair| kinds.iter().flat_map(move |kind| [(pair, kind, false), (pair, kind, true)]));
+    for (number, ((default, named), (key, list, resource), admin)) in cases.enumerate() {
+        let rule = if named.is_empty() { String::new() } else { format!("'{resource}={named}'") };
+        let login = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
+        writeln!(text, "- {{{login}, admin: {admin}, {key}: '{default}', {list}: [{rule}]}}")?;
+    }
+    Ok(text)
+}
+
+fn requests(accounts: &str) -> String {
+    let field = |line: &str, key| Some(line.split_once(key)?.1.split(',').next()?.to_owned());
+    let logins = accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
+    let mut actions: Vec<String> = GROUPS.iter().map(|group| format!("retry {group}")).collect();
+    actions.push("delete-group billing".to_owned());
+    for topic in TOPICS {
+        actions.extend(["send", "query", "delete"].map(|action| format!("{action} {topic}")));
+        actions.extend(GROUPS.map(|group| format!("pull {topic}/{group}")));
+    }
+    let mut lines = Requests::from(GAPS.map(|request| format!("{request}\n")));
+    for (account, password) in logins {
+        lines.extend(actions.iter().map(|action| format!("{account} {password} {action}\n")));
+        lines.insert(format!("{account} wrong-password send orders\n"));
+    }
+    lines.into_iter().collect()
+}
+
+/// Writes values.yaml and secrets.yaml into `home`, and returns all text that reports on accounts.
+fn import(rmq: &Path, root: &Path, home: &Path, files: &[&str]) -> Result<String> {
+    fs::create_dir_all(home)?;
+    let mut import = Command::new(rmq);
+    import.arg("import").args(files).arg("--secrets").arg(home.join("secrets.yaml")).current_dir(root);
+    let output = import.output()?;
+    let (values, warnings) = (String::from_utf8(output.stdout)?, String::from_utf8(output.stderr)?);
+    ensure!(output.status.success(), "rmq import failed: {warnings}");
+    fs::write(home.join("values.yaml"), &values)?;
+    Ok(values.lines().filter(|line| line.starts_with('#')).fold(warnings, |text, line| text + line))
+}
+
+/// Renders the values, mounts the Secrets as the kubelet would, and runs the init container's script.
+fn configure_broker(rmq: &Path, home: &Path, version: &str) -> Result<()> {
+    let mut render = Command::new(rmq);
+    render.args(["render", "-q", "-f", "values.yaml", "-o", "json", "--set", &format!("version={version}")]);
+    render.args(["--set", "mode=standalone,broker.replicas=1"]);
+    let rendered: Value = serde_json::from_slice(&process::output(render.current_dir(home))?)?;
+    let objects = rendered["items"].as_array().context("no objects")?;
+    let files =
+        objects.iter().filter_map(|object| object["data"].as_object()).find(|data| data.contains_key("users.yml"));
+    for (name, text) in files.context("no ConfigMap has users.yml")? {
+        write(&home.join("etc").join(name), text.as_str().unwrap_or_default())?;
+    }
+    let is_broker =
+        |object: &&Value| object["kind"] == "StatefulSet" && object["metadata"]["name"] == "rocketmq-broker";
+    mount_secrets(&objects.iter().find(is_broker).context("no broker")?["spec"]["template"]["spec"], home)?;
+    let script = fs::read_to_string(process::project_root().join("templates/credentials.sh"))?;
+    let script =
+        script.replace("/secrets/", "../secrets/").replace("/etc/rocketmq", "../etc").replace("/run/rocketmq", "conf");
+    fs::create_dir_all(home.join("conf"))?;
+    process::output(Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER).current_dir(home))?;
+    fs::rename(home.join("conf/users.yml"), home.join("conf/plain_acl.yml"))?;
+    Ok(fs::rename(home.join(format!("conf/{BROKER}.conf")), home.join("broker.conf"))?)
+}
+
+fn mount_secrets(pod: &Value, home: &Path) -> Result<()> {
+    let text = fs::read_to_string(home.join("secrets.yaml"))?;
+    let source = rmq::diagnostic::source::Sources::new().add("secrets.yaml", "");
+    let mut secrets = Vec::new();
+    for document in rmq::k8s::documents::split(source, &text).ok().context("secrets.yaml is invalid")? {
+        secrets.push(serde_json::to_value(document.read().ok().context("a Secret is invalid")?)?);
+    }
+    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
+    for mounted in list(&pod["volumes"]).iter().flat_map(|volume| list(&volume["projected"]["sources"])) {
+        let name = &mounted["secret"]["name"];
+        let secret =
+            secrets.iter().find(|secret| secret["metadata"]["name"] == *name).context("a Secret is missing")?;
+        for item in list(&mounted["secret"]["items"]) {
+            let (key, path) = item["key"].as_str().zip(item["path"].as_str()).context("no key or path")?;
+            write(&home.join("secrets").join(path), secret["stringData"][key].as_str().context("a key is missing")?)?;
+        }
+    }
+    Ok(())
+}
+
+fn write(path: &Path, text: &str) -> Result<()> {
+    fs::create_dir_all(path.parent().context("no directory")?)?;
+    Ok(fs::write(path, text)?)
+}
+
+/// Returns the requests that a broker with the files in `home` allows.
+fn allowed(version: &str, root: &Path, home: &Path) -> Result<Requests> {
+    let is_server = rocketmq::SERVERS.contains(&version);
+    let jars: PathBuf = if is_server { rocketmq::servers(version)? } else { Release::find(version)?.jars()? };
+    let output = home.join("allowed");
+    process::output(rocketmq::acl_probe(version, &jars)?.arg(home).arg(root.join("requests")).arg(&output))?;
+    let allowed: Requests = fs::read_to_string(output)?.lines().map(str::to_owned).collect();
+    ensure!(allowed.contains("the-admin pw-the-admin delete orders"), "{version} rejects the administrator");
+    ensure!(!allowed.iter().any(|request| request.contains("wrong-password")), "{version} checks no signature");
+    Ok(allowed)
+}
+
+/// Fails for a gained permission and for a silently lost one. Returns the number of reported losses.
+fn compare(old: &Requests, new: &Requests, warnings: &str) -> Result<usize> {
+    let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
+    // An old broker that converts a password rejects its written form. That is another password, not another permission.
+    let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
+    let gained: Vec<&String> = new.difference(old).filter(|request| !is_other_password(request)).collect();
+    ensure!(gained.is_empty(), "{} permissions are gained: {gained:#?}", gained.len());
+    let is_silent = |request: &&String| !warnings.contains(&format!("`{}`", account(request)));
+    let silent: Vec<&String> = old.difference(new).filter(is_silent).collect();
+    ensure!(silent.is_empty(), "{} permissions are lost without a warning: {silent:#?}", silent.len());
+    Ok(old.difference(new).count())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_gain_always_fails_and_a_loss_needs_a_warning() {
+        let (none, one) = (Requests::new(), Requests::from(["shop pw send orders".to_owned()]));
+        assert!(compare(&none, &one, "`shop`").is_err());
+        assert!(compare(&one, &none, "`shop-2`").is_err());
+        assert_eq!(compare(&one, &none, "`shop`").unwrap(), 1);
+    }
+}

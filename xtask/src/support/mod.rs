@@ -1,0 +1,6 @@
+//! Build code that several tasks share. Child processes and the tool cache are in the crate `common`.
+
+pub mod build;
+pub mod npm;
+pub mod system;
+pub mod wasm_opt;

@@ -1,0 +1,111 @@
+//! The words of CoreDNS that the library knows, against the sources of the real one; and Corefiles with other words,
+//! against what it says of them when it starts.
+
+#![expect(clippy::disallowed_methods, reason = "the rule is for the library")]
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+use rmq::clients::coredns::plugins::{OPTIONS, PLUGINS, VERSION};
+
+use super::kubernetes;
+use crate::process;
+use crate::support::build;
+
+const MODULE: &str = "github.com/coredns/coredns";
+/// Corefiles, each with the line at which CoreDNS stops, or null.
+const CASES: &str = "tests/corefile/words.json";
+/// What setup.go of a plugin compares with and is no option: words behind an option.
+const ARGUMENTS: [&str; 7] = ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
+/// The last plugin that CoreDNS sets up takes no argument: when it stops there, it has taken all others.
+const SENTINEL: &str = "sentinel.test {\n    whoami stop\n}\n";
+
+/// Compares the words, then asks about the Corefiles.
+pub fn check() -> Result<()> {
+    let sources = sources()?;
+    let plugins = quoted(&read(&sources.join("core/dnsserver/zdirectives.go"))?, "\t\"");
+    ensure!(plugins == PLUGINS.split(' ').map(str::to_owned).collect(), "the plugins of CoreDNS are {plugins:?}");
+    for line in OPTIONS {
+        let (plugin, known) = line.split_once(' ').context("a plugin without options")?;
+        options(&sources, plugin, known).with_context(|| format!("the options of `{plugin}`"))?;
+    }
+    corefiles()
+}
+
+/// Returns the folder of the module, which the build of the programs has downloaded.
+fn sources() -> Result<PathBuf> {
+    kubernetes::build()?;
+    let mut go = Command::new("go");
+    go.args(["list", "-m", "-f", "{{.Version}} {{.Dir}}", MODULE]).current_dir(kubernetes::sources());
+    let printed = String::from_utf8(process::output(&mut go)?)?;
+    let (version, folder) = printed.trim().split_once(' ').context("go names no folder")?;
+    ensure!(version.starts_with(&format!("v{VERSION}.")), "the words are those of {VERSION}, but this is {version}");
+    Ok(folder.into())
+}
+
+fn read(path: &Path) -> Result<String> {
+    std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
+}
+
+/// Returns the words in quotes on the lines that begin so.
+fn quoted(text: &str, start: &str) -> BTreeSet<String> {
+    let lines = text.lines().filter(|line| line.starts_with(start));
+    lines.flat_map(|line| line.split('"').skip(1).step_by(2)).map(str::to_owned).collect()
+}
+
+/// Every word that setup.go looks for is known, and every word that is known stands in the plugin.
+fn options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
+    let folder = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
+    let setup = read(&folder.join("setup.go"))?;
+    let setup: String = setup.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
+    let known: Vec<&str> = known.split(' ').collect();
+    let new: Vec<String> = quoted(&setup, "case \"")
+        .into_iter()
+        .filter(|word| !known.contains(&word.as_str()) && !ARGUMENTS.contains(&word.as_str()))
+        .collect();
+    ensure!(new.is_empty(), "new: {new:?}");
+    let mut code = String::new();
+    for entry in std::fs::read_dir(&folder)? {
+        let path = entry?.path();
+        let name = path.to_string_lossy();
+        if name.ends_with(".go") && !name.ends_with("_test.go") {
+            code += &read(&path)?;
+        }
+    }
+    let gone: Vec<&&str> = known.iter().filter(|word| !code.contains(&format!("\"{word}\""))).collect();
+    ensure!(gone.is_empty(), "gone: {gone:?}");
+    Ok(())
+}
+
+fn corefiles() -> Result<()> {
+    let program = kubernetes::build()?.join("coredns");
+    let file = build::target().join("words.corefile");
+    let cases: BTreeMap<String, Option<usize>> =
+        serde_json::from_str(&read(&process::project_root().join(CASES))?).context(CASES)?;
+    let mut wrong = 0;
+    for (corefile, line) in &cases {
+        std::fs::write(&file, corefile.clone() + SENTINEL)?;
+        let ended = Command::new(&program).env_clear().arg("-conf").arg(&file).output()?;
+        let said = String::from_utf8_lossy(&[ended.stdout, ended.stderr].concat()).into_owned();
+        if stop(&said)? != *line {
+            eprintln!("{corefile}expected a stop at line {line:?}, but CoreDNS says: {said}");
+            wrong += 1;
+        }
+    }
+    println!("    {} Corefiles: {wrong} wrong", cases.len());
+    ensure!(wrong == 0, "CoreDNS stops elsewhere");
+    Ok(())
+}
+
+/// Returns the line at which CoreDNS stops; none where only the sentinel stops it, or the missing API server.
+fn stop(said: &str) -> Result<Option<usize>> {
+    if said.contains("plugin/whoami") || said.contains("in-cluster") {
+        return Ok(None);
+    }
+    let place = said.split_once("words.corefile:").map(|(_, place)| place);
+    let line = place.and_then(|place| place.split(|c: char| !c.is_ascii_digit()).next());
+    let line = line.and_then(|line| line.parse().ok());
+    line.map(Some).with_context(|| format!("CoreDNS names no line: {said}"))
+}

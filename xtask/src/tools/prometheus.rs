@@ -1,0 +1,15 @@
+//! Prometheus as the system has it.
+
+use std::path::PathBuf;
+
+use anyhow::{Context, Result};
+
+use crate::prerequisites::{self, Need};
+use crate::process;
+
+/// Returns the folder of `prometheus` and `promtool`.
+pub fn programs() -> Result<PathBuf> {
+    prerequisites::demand(&[Need::Prometheus])?;
+    let program = process::find("prometheus").context("no prometheus on the PATH")?;
+    program.parent().map(PathBuf::from).context("a program without a folder")
+}

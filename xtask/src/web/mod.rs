@@ -1,0 +1,123 @@
+//! The page: `cargo xtask web` builds it, as a site and as one file.
+
+mod check;
+mod serve;
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, bail};
+use sha2::{Digest, Sha256};
+
+use crate::prerequisites::{self, Need};
+use crate::support::build::{self, Calls, Glue, Profile};
+use crate::support::npm;
+use crate::support::wasm_opt::{self, Aim};
+use crate::{cache, process};
+
+pub use check::{
+    APPLIED_NEEDS, FIREFOX_NEEDS, NEEDS as CHECK_NEEDS, run as check, run_applied as check_applied,
+    run_firefox as check_firefox, run_shipped as check_shipped, run_tour as tour,
+};
+
+/// The page as it is shipped.
+#[derive(Clone, Debug)]
+pub struct Page {
+    /// The folder of the site.
+    pub site: PathBuf,
+    /// The page in one file.
+    pub file: PathBuf,
+}
+
+/// Builds the page, or serves it to whoever works on it.
+pub fn run(args: &[String]) -> Result<()> {
+    prerequisites::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm])?;
+    match args {
+        [] => build(Profile::Release).map(|page| report(&page)),
+        [flag] if flag == "dist" => build(Profile::Dist).map(|page| report(&page)),
+        [flag] if flag == "--serve" => serve::run("5173"),
+        [flag, port] if flag == "--serve" => serve::run(port),
+        _ => bail!("usage: cargo xtask web [dist | --serve [PORT]]"),
+    }
+}
+
+/// Builds the page, unless it is there as these sources make it; what is shipped is made smaller.
+///
+/// Steps that run beside each other look at the same page: it is written once, while the others wait.
+pub fn build(profile: Profile) -> Result<Page> {
+    let built = build::target().join("page");
+    let page = Page { site: built.join("site"), file: built.join("rmq-page.html") };
+    std::fs::create_dir_all(&built)?;
+    let _one = cache::locked(&built.join(".lock"), "the page")?;
+    npm::install()?;
+    let modules = modules(profile)?;
+    let (stamp, sources) = (built.join(".sources"), sources(profile, &modules)?);
+    if std::fs::read_to_string(&stamp).is_ok_and(|known| known == sources) {
+        return Ok(page);
+    }
+    let _ = std::fs::remove_file(&stamp);
+    engine(profile, &modules)?;
+    process::step("types of the page", || {
+        process::output(&mut npm::node(&["node_modules/typescript/bin/tsc", "--noEmit"])).map(drop)
+    })?;
+    process::step("the site", || {
+        process::output(&mut npm::node(&["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"])).map(drop)
+    })?;
+    process::step("the page in one file", || process::output(&mut npm::node(&["build/one-file.mjs"])).map(drop))?;
+    std::fs::write(stamp, sources)?;
+    Ok(page)
+}
+
+/// A module of the page, and the calls that it takes.
+type Module = (Calls, PathBuf);
+
+/// Builds what the page starts with, and the module with all calls.
+fn modules(profile: Profile) -> Result<[Module; 2]> {
+    let module = |calls| Ok::<_, anyhow::Error>((calls, build::web_module(profile, calls)?));
+    Ok([module(Calls::Start)?, module(Calls::Whole)?])
+}
+
+/// Puts the modules with their glue where the page looks for them.
+fn engine(profile: Profile, modules: &[Module]) -> Result<()> {
+    for (calls, module) in modules {
+        let folder = build::target().join("page/engine").join(calls.folder());
+        build::glue(module, Glue::Page, &folder)?;
+        if profile == Profile::Dist {
+            let (module, small) = (folder.join("rmq_web_bg.wasm"), folder.join("small.wasm"));
+            wasm_opt::optimise(&module, &small, Aim::CompressedSize)?;
+            std::fs::rename(small, module).context("cannot put the smaller module in place")?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns a digest of everything that the page is made of.
+fn sources(profile: Profile, modules: &[Module]) -> Result<String> {
+    let mut files = Vec::new();
+    collect(&npm::folder(), &mut files)?;
+    collect(&process::project_root().join("charts/rocketmq"), &mut files)?;
+    files.sort();
+    let mut hash = Sha256::new_with_prefix(profile.name());
+    for file in modules.iter().map(|(_, module)| module).chain(&files) {
+        let bytes = std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
+        hash.update(format!("{} {}\n", file.display(), bytes.len()));
+        hash.update(bytes);
+    }
+    Ok(format!("{:x?}\n", hash.finalize()))
+}
+
+/// Adds the files of a folder and of those in it, but for the packages of npm: the lock file stands for them.
+fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
+    for entry in std::fs::read_dir(folder)? {
+        let entry = entry?;
+        if !entry.file_type()?.is_dir() {
+            files.push(entry.path());
+        } else if entry.file_name() != "node_modules" {
+            collect(&entry.path(), files)?;
+        }
+    }
+    Ok(())
+}
+
+fn report(page: &Page) {
+    println!("{}\n{}", page.site.display(), page.file.display());
+}
