@@ -1,7 +1,10 @@
 //! Every public item of commit 05cfc9a3 with its type, checked at compile time.
 //!
-//! A compile error in this directory means that a program written against that commit no longer compiles.
-//! Restore the item instead of editing its entry. New items may be added.
+//! The entries were checked against that commit's rustdoc JSON (`--document-hidden-items`, default features). They
+//! cover every path, signature, constant, field, variant and trait implementation. The commit exports no macros.
+//!
+//! This directory is frozen: never edit it. A compile error here means that a program written against that commit
+//! no longer compiles, so restore the item.
 
 #![expect(dead_code, reason = "the checks only have to compile")]
 
@@ -118,6 +121,7 @@ mod cluster;
 mod cluster_modules;
 mod diagnostic;
 mod foreign;
+mod generics;
 mod output;
 mod pipeline;
 mod reexports;
