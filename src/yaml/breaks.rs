@@ -1,135 +1,135 @@
-//! The line breaks of Unicode: Kubernetes' reader follows YAML 1.1 and ends a line at them, the parser does not.
+//! Unicode line breaks (NEL, LS, PS). Kubernetes' YAML 1.1 parser ends a line at them, but our YAML 1.2 parser does not.
 //!
-//! The parser is shown line feeds in their place, and finds the structure that Kubernetes finds. Inside of a text only
-//! NEL is a line feed; LS and PS stay in it, so a text that holds one is read here.
+//! They are replaced with line feeds before parsing, so both parsers see the same structure. Inside a scalar, only NEL
+//! becomes a line feed, while LS and PS are preserved. This module therefore decodes the scalars that contain them.
 
 use crate::diagnostic::say;
 use std::ops::Range;
 
 use super::event::{self, Event};
-use super::fault::Fault;
+use super::error::ParseError;
 
-/// Returns true for every character that ends a line for Kubernetes.
-pub fn is_break(found: char) -> bool {
-    matches!(found, '\n' | '\r') || is_odd(found)
+/// Returns true if Kubernetes treats the character as a line break.
+pub fn is_break(ch: char) -> bool {
+    matches!(ch, '\n' | '\r') || is_unicode_break(ch)
 }
 
-/// Returns true for those that end a line for Kubernetes alone.
-pub(super) fn is_odd(found: char) -> bool {
-    matches!(found, '\u{85}' | '\u{2028}' | '\u{2029}')
+/// Returns true for NEL, LS and PS, which are line breaks in YAML 1.1 but not in YAML 1.2.
+pub(super) fn is_unicode_break(ch: char) -> bool {
+    matches!(ch, '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
-fn is_blank(found: char) -> bool {
-    matches!(found, ' ' | '\t')
+fn is_space_or_tab(ch: char) -> bool {
+    matches!(ch, ' ' | '\t')
 }
 
-/// Refuses the first line break of Unicode: in a text written by hand it is invisible, and no line break is meant.
-pub(super) fn refuse(text: &str, range: Range<usize>) -> Result<(), Fault> {
-    let part = text.get(range.clone()).filter(|part| !part.is_ascii()).unwrap_or_default();
-    match part.char_indices().find(|(_, found)| is_odd(*found)) {
-        Some((offset, found)) => Err(fault(found, range.start + offset)),
+/// Fails at the first Unicode line break. In a hand-written file it is invisible and unintended.
+pub(super) fn reject_unicode_breaks(text: &str, range: Range<usize>) -> Result<(), ParseError> {
+    let slice = text.get(range.clone()).filter(|slice| !slice.is_ascii()).unwrap_or_default();
+    match slice.char_indices().find(|(_, ch)| is_unicode_break(*ch)) {
+        Some((offset, ch)) => Err(unicode_break_error(ch, range.start + offset)),
         None => Ok(()),
     }
 }
 
-pub(super) fn fault(found: char, place: usize) -> Fault {
-    let code = u32::from(found);
+pub(super) fn unicode_break_error(ch: char, offset: usize) -> ParseError {
+    let code = u32::from(ch);
     let message = say!(
         "the invisible character U+{} is a line break to Kubernetes, but not to other readers",
         format!("{:04X}", code)
     );
-    Fault::new(place..place + found.len_utf8(), message, "write it as an escape in double quotes, or remove it")
+    ParseError::new(offset..offset + ch.len_utf8(), message, "write it as an escape in double quotes, or remove it")
 }
 
-/// Replaces the line breaks of Unicode by line feeds, padded so that no other byte moves.
+/// Replaces Unicode line breaks with line feeds, padded with spaces to preserve byte offsets.
 pub(super) fn as_line_feeds(text: &str) -> String {
     text.replace('\u{85}', " \n").replace(['\u{2028}', '\u{2029}'], "  \n")
 }
 
-/// Returns what Kubernetes reads in a scalar; nothing for a block that gives its indentation as a number.
-pub(super) fn scalar(written: &str) -> Option<String> {
-    let written = &written.replace("\r\n", "\n");
-    let inside = |quote: char| written.strip_prefix(quote)?.strip_suffix(quote);
-    match written.chars().next() {
-        Some('|' | '>') => block(written),
-        Some('\'') => Some(join(inside('\'')?, false).replace("''", "'")),
-        Some('"') => unescaped(&format!("\"{}\"", join(inside('"')?, true))),
-        _ => Some(join(written, false)),
+/// Decodes a scalar as Kubernetes does. Returns `None` for a block scalar with an explicit indentation indicator.
+pub(super) fn decode_scalar(raw: &str) -> Option<String> {
+    let raw = &raw.replace("\r\n", "\n");
+    let inside = |quote: char| raw.strip_prefix(quote)?.strip_suffix(quote);
+    match raw.chars().next() {
+        Some('|' | '>') => decode_block_scalar(raw),
+        Some('\'') => Some(fold_lines(inside('\'')?, false).replace("''", "'")),
+        Some('"') => unescape(&format!("\"{}\"", fold_lines(inside('"')?, true))),
+        _ => Some(fold_lines(raw, false)),
     }
 }
 
-/// Joins the lines of a text that is no block: blanks around breaks go, and one line feed alone becomes a blank.
-fn join(written: &str, has_escapes: bool) -> String {
+/// Folds the lines of a flow scalar: whitespace around line breaks is dropped, and a single line feed becomes a space.
+fn fold_lines(raw: &str, has_escapes: bool) -> String {
     let is_escape = |line: &str| has_escapes && (line.len() - line.trim_end_matches('\\').len()) % 2 == 1;
-    let (mut out, mut rest) = (String::with_capacity(written.len()), written);
-    while let Some((line, behind)) = rest.find(is_break).and_then(|end| rest.split_at_checked(end)) {
-        let next = behind.trim_start_matches(|found| is_break(found) || is_blank(found));
-        let gap = behind.strip_suffix(next).unwrap_or_default();
-        let breaks: String = gap.chars().filter(|found| is_break(*found)).map(kept).collect();
-        let text = line.trim_end_matches(is_blank);
+    let (mut out, mut rest) = (String::with_capacity(raw.len()), raw);
+    while let Some((line, tail)) = rest.find(is_break).and_then(|end| rest.split_at_checked(end)) {
+        let next = tail.trim_start_matches(|ch| is_break(ch) || is_space_or_tab(ch));
+        let gap = tail.strip_suffix(next).unwrap_or_default();
+        let breaks: String = gap.chars().filter(|ch| is_break(*ch)).map(normalize_break).collect();
+        let text = line.trim_end_matches(is_space_or_tab);
         let (text, breaks) = match breaks.strip_prefix('\n') {
-            _ if is_escape(line) => (line.strip_suffix('\\').unwrap_or(line), behind_first(&breaks)),
+            _ if is_escape(line) => (line.strip_suffix('\\').unwrap_or(line), skip_first_char(&breaks)),
             Some("") => (text, " "),
-            Some(others) => (text, others),
+            Some(remaining) => (text, remaining),
             None => (text, breaks.as_str()),
         };
         out.push_str(text);
-        // The blank behind a backslash belongs to it.
+        // Restore the whitespace that was trimmed after a backslash: it is part of the escape sequence.
         out.push_str(if is_escape(text) { " " } else { "" });
-        out.push_str(&if has_escapes { escaped(breaks) } else { breaks.to_owned() });
+        out.push_str(&if has_escapes { escape_breaks(breaks) } else { breaks.to_owned() });
         rest = next;
     }
     out + rest
 }
 
-fn behind_first(text: &str) -> &str {
+fn skip_first_char(text: &str) -> &str {
     let mut rest = text.chars();
     rest.next();
     rest.as_str()
 }
 
-fn escaped(breaks: &str) -> String {
+fn escape_breaks(breaks: &str) -> String {
     breaks.replace('\n', "\\n").replace('\u{2028}', "\\L").replace('\u{2029}', "\\P")
 }
 
-/// Returns what stands in a text for a break.
-fn kept(found: char) -> char {
-    if matches!(found, '\u{2028}' | '\u{2029}') { found } else { '\n' }
+/// Returns the character that a line break becomes inside a scalar.
+fn normalize_break(ch: char) -> char {
+    if matches!(ch, '\u{2028}' | '\u{2029}') { ch } else { '\n' }
 }
 
-fn unescaped(quoted: &str) -> Option<String> {
-    let mut read = None;
-    let sink = |item: event::Item<'_>| {
+fn unescape(quoted: &str) -> Option<String> {
+    let mut decoded = None;
+    let sink = |item: event::SpannedEvent<'_>| {
         if let Event::Scalar { text, .. } = item.event {
-            read = Some(text.into_owned());
+            decoded = Some(text.into_owned());
         }
         Ok(())
     };
     event::read(quoted, 0..quoted.len(), sink).ok()?;
-    read
+    decoded
 }
 
-fn block(written: &str) -> Option<String> {
-    let (header, body) = written.split_at_checked(written.find(is_break)?)?;
-    let marks = header.split(is_blank).next()?;
-    if marks.contains(|found: char| found.is_ascii_digit()) {
+fn decode_block_scalar(raw: &str) -> Option<String> {
+    let (header, body) = raw.split_at_checked(raw.find(is_break)?)?;
+    let indicators = header.split(is_space_or_tab).next()?;
+    if indicators.contains(|ch: char| ch.is_ascii_digit()) {
         return None;
     }
     let lines = || {
-        behind_first(body).split_inclusive(is_break).map(|line| line.split_at(line.trim_end_matches(is_break).len()))
+        skip_first_char(body).split_inclusive(is_break).map(|line| line.split_at(line.trim_end_matches(is_break).len()))
     };
-    let blanks = |line: &str| line.len() - line.trim_start_matches(' ').len();
-    let indent = lines().find(|(line, _)| blanks(line) < line.len()).map_or(usize::MAX, |(line, _)| blanks(line));
+    let leading_spaces = |line: &str| line.len() - line.trim_start_matches(' ').len();
+    let indent = lines().find(|(line, _)| leading_spaces(line) < line.len()).map_or(usize::MAX, |(line, _)| leading_spaces(line));
     let (mut out, mut last, mut empty, mut was_indented) = (String::new(), String::new(), String::new(), false);
     for (line, end) in lines() {
-        let text = line.get(blanks(line).min(indent)..)?;
-        let end: String = end.chars().map(kept).collect();
+        let text = line.get(leading_spaces(line).min(indent)..)?;
+        let end: String = end.chars().map(normalize_break).collect();
         if text.is_empty() {
             empty.push_str(&end);
             continue;
         }
-        let is_indented = text.starts_with(is_blank);
-        let is_folded = marks.starts_with('>') && last == "\n" && !was_indented && !is_indented;
+        let is_indented = text.starts_with(is_space_or_tab);
+        let is_folded = indicators.starts_with('>') && last == "\n" && !was_indented && !is_indented;
         out.push_str(match (is_folded, empty.as_str()) {
             (true, "") => " ",
             (true, _) => "",
@@ -140,7 +140,7 @@ fn block(written: &str) -> Option<String> {
         (last, was_indented) = (end, is_indented);
         empty.clear();
     }
-    Some(match marks.chars().last() {
+    Some(match indicators.chars().last() {
         Some('-') => out,
         Some('+') => out + &last + &empty,
         _ => out + &last,

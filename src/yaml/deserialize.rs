@@ -1,6 +1,6 @@
-//! Serde's view of a [`Node`]: Rust types from a tree, and a tree from what serde describes.
+//! Serde support: deserializes Rust types from a [`Node`], and a [`Node`] from any serde format.
 //!
-//! **Invariant:** locations do not survive the way through serde; whoever needs them looks them up in the tree.
+//! **Invariant:** deserialization drops source locations. Callers that need them look them up in the original tree.
 
 use std::fmt;
 
@@ -58,7 +58,7 @@ impl<'de> Deserializer<'de> for &'de Node {
         visitor: V,
     ) -> Result<V::Value, Self::Error> {
         match self.as_str() {
-            Some(word) => StrDeserializer::new(word).deserialize_enum(name, variants, visitor),
+            Some(variant) => StrDeserializer::new(variant).deserialize_enum(name, variants, visitor),
             None => Err(de::Error::custom(format_args!("{} is no variant", self.value.type_name()))),
         }
     }
@@ -84,7 +84,7 @@ impl<'de> Deserializer<'de> for &'de Node {
     }
 }
 
-/// The name of an entry; a type that wants a number gets the number that the text spells.
+/// A mapping key. It is parsed as a number if the target type is `u32`.
 struct Key<'de>(&'de str);
 
 impl<'de> IntoDeserializer<'de, Error> for Key<'de> {

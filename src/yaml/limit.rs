@@ -1,19 +1,19 @@
-//! How much one document may unfold to.
+//! Limits alias expansion in a document.
 //!
-//! Kubernetes counts every value that it decodes, and how many of these it decodes for an alias. The same count is kept
-//! here; as values are copied for aliases, the bytes of the copies are bounded too.
+//! Kubernetes limits the share of decoded values that come from aliases, and this module applies the same limit.
+//! Because each alias copies its value here, the total size of the copies is limited too.
 
 use super::{Node, Value};
 
-const COPY_LIMIT: u64 = 64 << 20;
+const MAX_COPIED_BYTES: u64 = 64 << 20;
 
-/// What one more copy of a value costs.
+/// The cost of copying a value once.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Cost {
-    /// The values in it, as often as they are decoded.
+    /// The number of values decoded, including those repeated through aliases.
     decodes: u64,
     bytes: u64,
-    /// The collections below each other in it.
+    /// The nesting depth of collections in the value.
     pub(super) height: usize,
 }
 
@@ -25,7 +25,7 @@ impl Cost {
         Self { decodes: 1, bytes: (size_of::<Node>() + text) as u64, height: 0 }
     }
 
-    /// Adds what stands in a collection to its cost.
+    /// Adds the cost of a child to the cost of its collection.
     pub(super) fn nest(&mut self, inner: Self) {
         self.decodes = self.decodes.saturating_add(inner.decodes);
         self.bytes = self.bytes.saturating_add(inner.bytes);
@@ -38,28 +38,28 @@ impl Cost {
     }
 }
 
-/// What a document has cost so far.
+/// The accumulated cost of a document.
 #[derive(Debug, Default)]
-pub(super) struct Account {
+pub(super) struct AliasBudget {
     decoded: u64,
     aliased: u64,
     copied: u64,
 }
 
-impl Account {
-    /// Counts a value that is written in the document.
-    pub(super) fn decode(&mut self) {
+impl AliasBudget {
+    /// Counts a value that appears literally in the document.
+    pub(super) fn count_value(&mut self) {
         self.decoded += 1;
     }
 
-    /// Counts the copy that is kept for later aliases.
-    pub(super) fn keep(&mut self, cost: Cost) -> Result<(), &'static str> {
+    /// Counts the copy of an anchored value that is stored for later aliases.
+    pub(super) fn count_anchor(&mut self, cost: Cost) -> Result<(), &'static str> {
         self.copied = self.copied.saturating_add(cost.bytes);
         self.check()
     }
 
     /// Counts an alias.
-    pub(super) fn repeat(&mut self, cost: Cost) -> Result<(), &'static str> {
+    pub(super) fn count_alias(&mut self, cost: Cost) -> Result<(), &'static str> {
         self.decoded = self.decoded.saturating_add(cost.decodes).saturating_add(1);
         self.aliased = self.aliased.saturating_add(cost.decodes);
         self.copied = self.copied.saturating_add(cost.bytes);
@@ -67,7 +67,7 @@ impl Account {
     }
 
     fn check(&self) -> Result<(), &'static str> {
-        if self.copied > COPY_LIMIT {
+        if self.copied > MAX_COPIED_BYTES {
             return Err("the aliases repeat more than 64 MiB");
         }
         let is_excessive = self.aliased > 100 && self.decoded > 1000 && self.ratio() > self.allowed_ratio();
@@ -79,7 +79,7 @@ impl Account {
         self.aliased as f64 / self.decoded as f64
     }
 
-    /// Returns 99 % for small documents, falling to 10 % for those of four million values.
+    /// Returns the allowed share of aliased values: 99% for small documents, falling to 10% at four million values.
     #[expect(clippy::cast_precision_loss, reason = "Kubernetes computes the ratio in the same way")]
     fn allowed_ratio(&self) -> f64 {
         const SMALL: u64 = 400_000;

@@ -1,4 +1,4 @@
-//! Named values in the order in which they were written.
+//! A YAML mapping that preserves insertion order.
 
 use std::collections::BTreeMap;
 
@@ -6,24 +6,24 @@ use serde::{Serialize, Serializer};
 
 use super::Node;
 
-/// From this size on, names are found through an index.
-const INDEXED: usize = 32;
+/// The number of entries at which a mapping gets an index for key lookups.
+const INDEX_THRESHOLD: usize = 32;
 
-/// Named values in the order in which they were written; no name stands twice.
+/// A mapping with unique string keys, in insertion order.
 #[derive(Clone, Debug, Default)]
 pub struct Mapping {
     entries: Vec<Entry>,
-    /// The place of every name; small mappings, of which there are many, have none.
-    #[expect(clippy::box_collection, reason = "most mappings have none, and a list of them is as large as they are")]
+    /// The position of each key. Small mappings, which are the majority, have no index.
+    #[expect(clippy::box_collection, reason = "most mappings have no index, and the box keeps every node small")]
     index: Option<Box<BTreeMap<String, usize>>>,
 }
 
-/// One name with its value.
+/// A key-value pair.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// The name.
+    /// The key.
     pub key: String,
-    /// The bytes of the name; absent for one that `rmq` made itself.
+    /// The source location of the key, or `None` if `rmq` generated it.
     pub key_location: Option<crate::diagnostic::source::Location>,
     /// The value.
     pub value: Node,
@@ -35,23 +35,23 @@ impl Mapping {
         Self::default()
     }
 
-    /// Returns an empty mapping with room for so many entries.
+    /// Returns an empty mapping with the given capacity.
     pub fn with_capacity(entries: usize) -> Self {
         Self { entries: Vec::with_capacity(entries), index: None }
     }
 
-    /// Returns the entry with this name.
+    /// Returns the entry for `key`.
     pub fn get(&self, key: &str) -> Option<&Entry> {
         self.entries.get(self.position(key)?)
     }
 
-    /// Returns the entry with this name, to change its value; its name must stay.
+    /// Returns the entry for `key` mutably. The caller must not change the entry's key.
     pub fn get_mut(&mut self, key: &str) -> Option<&mut Entry> {
         let position = self.position(key)?;
         self.entries.get_mut(position)
     }
 
-    /// Sets a name: an entry that is there keeps its place in the order and gets the new value and location.
+    /// Inserts an entry. An existing entry with the same key is replaced and keeps its position.
     pub fn insert(&mut self, entry: Entry) {
         if let Some(old) = self.get_mut(&entry.key) {
             *old = entry;
@@ -61,20 +61,20 @@ impl Mapping {
             index.insert(entry.key.clone(), self.entries.len());
         }
         self.entries.push(entry);
-        if self.entries.len() == INDEXED {
-            let places = (0..).zip(&self.entries).map(|(position, entry)| (entry.key.clone(), position));
-            self.index.get_or_insert_default().extend(places);
+        if self.entries.len() == INDEX_THRESHOLD {
+            let positions = (0..).zip(&self.entries).map(|(position, entry)| (entry.key.clone(), position));
+            self.index.get_or_insert_default().extend(positions);
         }
     }
 
-    /// Takes a name out.
+    /// Removes and returns the entry for `key`.
     pub fn remove(&mut self, key: &str) -> Option<Entry> {
         let removed = self.position(key)?;
         if let Some(index) = &mut self.index {
             index.remove(key);
             index.values_mut().filter(|position| **position > removed).for_each(|position| *position -= 1);
         }
-        if self.entries.len() <= INDEXED {
+        if self.entries.len() <= INDEX_THRESHOLD {
             self.index = None;
         }
         Some(self.entries.remove(removed))
@@ -85,7 +85,7 @@ impl Mapping {
         self.entries.iter()
     }
 
-    /// Returns the entries in order, to change their values; their names must stay.
+    /// Returns the entries mutably, in order. The caller must not change their keys.
     pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, Entry> {
         self.entries.iter_mut()
     }
@@ -152,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn large_mappings_find_their_names() {
+    fn indexed_lookup_works_after_removals() {
         let mut mapping = Mapping::new();
         for number in (0..100i64).chain(0..100) {
             mapping.insert(Entry { key: number.to_string(), key_location: None, value: Node::generated(number) });
@@ -162,8 +162,8 @@ mod tests {
             assert!(mapping.remove(&number.to_string()).is_some());
         }
         for number in 0..100i64 {
-            let found = mapping.get(&number.to_string()).map(|entry| &entry.value);
-            assert_eq!(found, (number % 2 == 1).then(|| Node::generated(number)).as_ref(), "{number}");
+            let value = mapping.get(&number.to_string()).map(|entry| &entry.value);
+            assert_eq!(value, (number % 2 == 1).then(|| Node::generated(number)).as_ref(), "{number}");
         }
     }
 }

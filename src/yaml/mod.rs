@@ -1,27 +1,27 @@
 //! YAML as Kubernetes reads and writes it.
 //!
-//! Reading follows the Go parser behind `kubectl` and the API server, because a value that another reader understands
-//! differently is a wrong manifest. Writing uses only forms that every one of these readers understands alike.
+//! Parsing follows the Go parser that `kubectl` and the API server use, because a value that is interpreted differently
+//! yields a wrong manifest. Serialization uses only syntax that all of these parsers interpret identically.
 //!
-//! One document is nested at most 1,000 levels deep; Kubernetes itself would take 10,000.
+//! A document may be nested at most 1,000 levels deep. Kubernetes allows 10,000.
 
 mod breaks;
 mod deserialize;
 pub mod edit;
 mod event;
-mod fault;
+mod error;
 mod limit;
 mod mapping;
 mod node;
 mod number;
-mod pairs;
+mod mapping_builder;
 mod parse;
 mod path;
 mod quote;
 mod scalar;
 pub(crate) mod slip;
 mod split;
-mod tree;
+mod build;
 pub mod write;
 
 pub use breaks::is_break;
@@ -32,11 +32,11 @@ pub use path::{FieldPath, Step};
 pub(crate) use scalar::{base64, to_base64};
 pub use scalar::{flag, whole};
 pub use split::{Chunk, SplitError, split};
-pub use tree::{list, mapping};
+pub use build::{list, mapping};
 
 #[cfg(not(test))]
 #[doc(hidden)]
 pub use crate::compat::yaml::*;
 
-const DEPTH_LIMIT: usize = 1000;
+const MAX_DEPTH: usize = 1000;
 const TOO_DEEP: &str = "the document is nested more than 1,000 levels deep";

@@ -1,50 +1,50 @@
-//! The tree of values that a YAML document stands for, each with its place in the text.
+//! The tree of values in a YAML document, with source locations.
 
 use serde::Serialize;
 
 use super::Mapping;
 use crate::diagnostic::source::Location;
 
-/// A value with the place it came from.
+/// A value and its source location.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(transparent)]
 pub struct Node {
     /// The value.
     pub value: Value,
-    /// The bytes of the value, without its key; absent for a value that `rmq` made itself.
+    /// The source location of the value, excluding its key, or `None` if `rmq` generated it.
     #[serde(skip)]
     pub location: Option<Location>,
 }
 
-/// What a node holds, after the scalar rules of Kubernetes were applied.
+/// A YAML value, with scalars resolved as in Kubernetes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Value {
-    /// Nothing.
+    /// Null.
     Null,
-    /// True or false.
+    /// A boolean.
     Bool(bool),
-    /// A whole number.
+    /// An integer.
     Int(i64),
-    /// A whole number above the signed range.
+    /// An integer greater than `i64::MAX`.
     Uint(u64),
-    /// A number with a fraction; always finite.
+    /// A finite floating-point number.
     Float(f64),
-    /// Text.
+    /// A string.
     String(String),
     /// A list.
     Sequence(Vec<Node>),
-    /// Named values.
+    /// A mapping.
     Mapping(Mapping),
 }
 
 impl Node {
-    /// Returns a node that `rmq` made itself.
+    /// Creates a node without a source location.
     pub fn generated(value: impl Into<Value>) -> Self {
         Self { value: value.into(), location: None }
     }
 
-    /// Returns the mapping, if it is one.
+    /// Returns the mapping, if the node is a mapping.
     pub fn as_mapping(&self) -> Option<&Mapping> {
         match &self.value {
             Value::Mapping(mapping) => Some(mapping),
@@ -52,7 +52,7 @@ impl Node {
         }
     }
 
-    /// Returns the items, if it is a sequence.
+    /// Returns the items, if the node is a sequence.
     pub fn as_sequence(&self) -> Option<&[Self]> {
         match &self.value {
             Value::Sequence(items) => Some(items),
@@ -60,12 +60,12 @@ impl Node {
         }
     }
 
-    /// Returns the items of the list in a field: none where there is no such list.
+    /// Returns the items of the list in `field`, or an empty slice if the field is missing or not a list.
     pub(crate) fn items(&self, field: &str) -> &[Self] {
         self.get(field).and_then(Self::as_sequence).unwrap_or_default()
     }
 
-    /// Returns the text, if it is text.
+    /// Returns the string, if the node is a string.
     pub fn as_str(&self) -> Option<&str> {
         match &self.value {
             Value::String(text) => Some(text),
@@ -73,7 +73,7 @@ impl Node {
         }
     }
 
-    /// Returns texts, whole numbers and booleans as a line of a config file has them.
+    /// Formats a string, integer or boolean as it would appear in a config file.
     pub(crate) fn as_word(&self) -> Option<String> {
         match &self.value {
             Value::String(text) => Some(text.clone()),
@@ -83,12 +83,12 @@ impl Node {
         }
     }
 
-    /// Returns true when nothing stands where the value is read, as behind the key of `limits:`.
+    /// Returns true if the value is omitted in the source, as in `limits:`, as opposed to an explicit `null`.
     pub(crate) fn is_blank(&self) -> bool {
         self.value == Value::Null && self.location.is_some_and(|location| location.span.range().is_empty())
     }
 
-    /// Returns the value of a name, if this is a mapping that has it.
+    /// Returns the value for `key`, if the node is a mapping that contains it.
     pub fn get(&self, key: &str) -> Option<&Self> {
         self.as_mapping()?.get(key).map(|entry| &entry.value)
     }
@@ -109,15 +109,15 @@ impl Value {
     }
 }
 
-/// Lets a value be made of what it holds.
-macro_rules! made_of {
-    ($($held:ty => $variant:ident),+) => {$(
-        impl From<$held> for Value {
-            fn from(held: $held) -> Self {
-                Self::$variant(held.into())
+/// Implements `From<T> for Value` for each listed type.
+macro_rules! impl_from {
+    ($($inner:ty => $variant:ident),+) => {$(
+        impl From<$inner> for Value {
+            fn from(inner: $inner) -> Self {
+                Self::$variant(inner.into())
             }
         }
     )+};
 }
 
-made_of!(&str => String, String => String, i64 => Int, bool => Bool, Mapping => Mapping, Vec<Node> => Sequence);
+impl_from!(&str => String, String => String, i64 => Int, bool => Bool, Mapping => Mapping, Vec<Node> => Sequence);

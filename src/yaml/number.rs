@@ -2,33 +2,33 @@
 
 use super::Value;
 
-/// Reads a number by the rules of Kubernetes, or returns nothing when the text is none.
+/// Parses a number as Kubernetes does. Returns `None` if the text is not a number.
 ///
-/// Underscores are dropped, a leading zero means octal, and a text that is no octal number may still be a float: `089`.
+/// Underscores are ignored and a leading zero means octal. Invalid octal, such as `089`, may still parse as a float.
 pub(super) fn parse(text: &str) -> Option<Value> {
     let digits = text.replace('_', "");
-    int(&digits).or_else(|| float(&digits).map(Value::Float)).or_else(|| signed_binary(&digits))
+    parse_int(&digits).or_else(|| parse_float(&digits).map(Value::Float)).or_else(|| parse_signed_binary(&digits))
 }
 
-/// Returns a whole float as the integer that Kubernetes makes of it: it goes through the text that JSON has for it.
-pub(super) fn whole(float: f64) -> Option<i64> {
+/// Converts an integral float to an integer as Kubernetes does, through its JSON representation.
+pub(super) fn float_to_int(float: f64) -> Option<i64> {
     print_json(float).parse().ok()
 }
 
-/// Reads a float. Rust has the grammar of Kubernetes, but for `inf` and `nan`; a number out of range is none.
-fn float(text: &str) -> Option<f64> {
+/// Parses a float. Rust's grammar matches that of Kubernetes except for `inf` and `nan`. Overflow yields `None`.
+fn parse_float(text: &str) -> Option<f64> {
     text.parse().ok().filter(|float: &f64| float.is_finite())
 }
 
-/// Reads a number that begins with a dot: there `_` is dropped only between two digits.
-pub(super) fn dotted(text: &str) -> Option<f64> {
+/// Parses a number that starts with a dot. In such a number, `_` is allowed only between two digits.
+pub(super) fn parse_leading_dot(text: &str) -> Option<f64> {
     let bytes = text.as_bytes();
     let has_digit = |at: usize| bytes.get(at).is_some_and(u8::is_ascii_digit);
     let is_between = |(at, _): (usize, &str)| has_digit(at.saturating_sub(1)) && has_digit(at + 1);
-    text.match_indices('_').all(is_between).then(|| float(&text.replace('_', "")))?
+    text.match_indices('_').all(is_between).then(|| parse_float(&text.replace('_', "")))?
 }
 
-fn int(text: &str) -> Option<Value> {
+fn parse_int(text: &str) -> Option<Value> {
     let magnitude = magnitude(text.strip_prefix(['-', '+']).unwrap_or(text))?;
     match text.chars().next()? {
         '-' => 0i64.checked_sub_unsigned(magnitude).map(Value::Int),
@@ -45,16 +45,16 @@ fn magnitude(text: &str) -> Option<u64> {
         [b'0', _, ..] => (8, text.get(1..)?),
         _ => (10, text),
     };
-    let is_plain = digits.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    is_plain.then(|| u64::from_str_radix(digits, radix).ok())?
+    let is_alphanumeric = digits.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    is_alphanumeric.then(|| u64::from_str_radix(digits, radix).ok())?
 }
 
-/// Reads `0b-101`, which Go takes for -5 because it reads what follows `0b` as a number with a sign.
-fn signed_binary(text: &str) -> Option<Value> {
+/// Parses `0b-101`, which Go reads as -5 because it allows a sign after `0b`.
+fn parse_signed_binary(text: &str) -> Option<Value> {
     i64::from_str_radix(text.strip_prefix("0b")?, 2).ok().map(Value::Int)
 }
 
-/// Prints a float as `encoding/json` does: digits between 1e-6 and 1e21, otherwise with an exponent.
+/// Formats a float as `encoding/json` does: in decimal notation from 1e-6 to 1e21, otherwise with an exponent.
 pub(super) fn print_json(float: f64) -> String {
     let size = float.abs();
     if size != 0.0 && !(1e-6..1e21).contains(&size) {

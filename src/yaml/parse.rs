@@ -1,134 +1,134 @@
-//! Reads one document into a tree of values, by the rules of Kubernetes.
+//! Parses one document into a tree of values, as Kubernetes does.
 //!
-//! The tree is built bottom up with a stack of open collections, so no input can exhaust the machine's stack; depth,
-//! repeated aliases and the text that they copy are bounded.
+//! The tree is built bottom-up with an explicit stack, so no input can overflow the call stack. Nesting depth, alias
+//! expansion and the bytes that aliases copy are limited.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::event::{self, Event, Item};
-use super::fault::Fault;
-use super::limit::{Account, Cost};
-use super::pairs::{self, Pairs};
-use super::{DEPTH_LIMIT, Node, TOO_DEEP, Value, breaks, scalar, slip};
+use super::event::{self, Event, SpannedEvent};
+use super::error::ParseError;
+use super::limit::{AliasBudget, Cost};
+use super::mapping_builder::{self, MappingBuilder};
+use super::{MAX_DEPTH, Node, TOO_DEEP, Value, breaks, scalar, slip};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 
-const COPIES: &str = "write the values out instead of using aliases";
+const ALIAS_LIMIT_HELP: &str = "write the values out instead of using aliases";
 
-/// What a key that stands twice in one mapping means.
+/// How to handle duplicate keys in a mapping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Duplicates {
-    /// The last one counts, as in Kubernetes.
+    /// The last value wins, as in Kubernetes.
     LastWins,
-    /// It is an error, as is a line break of Unicode: nobody who writes the text by hand means one.
+    /// Duplicate keys are errors. So are Unicode line breaks, which are never intended in a hand-written file.
     Refuse,
 }
 
-/// Reads the document in a span of a text; locations count from the start of the whole text.
+/// Parses the document in `span`. Locations are relative to the start of `text`.
 ///
-/// An empty document, one of comments only and an explicit `null` give a null node. What follows `...` is not read.
+/// An empty document, a comment-only document and an explicit `null` all yield a null node. Text after `...` is ignored.
 ///
 /// # Errors
 ///
-/// `INVALID_YAML` for what Kubernetes refuses, for what its reader and ours understand differently, and for nesting
-/// below 1,000 levels; `DUPLICATE_KEY` when duplicates are refused.
+/// Returns `INVALID_YAML` for input that Kubernetes rejects or interprets differently from this parser, and for nesting
+/// deeper than 1,000 levels. Returns `DUPLICATE_KEY` for a duplicate key under [`Duplicates::Refuse`].
 pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -> Result<Node, Diagnostics> {
-    read(Builder::new(source, duplicates), text, span).map_err(|fault| {
-        let found = fault.diagnostic(source);
+    read(Builder::new(source, duplicates), text, span).map_err(|error| {
+        let diagnostic = error.diagnostic(source);
         // `– name: a` with a typographic dash is a key, so the second such item is a duplicate. Name the dash instead.
-        let typed = if found.code == code::DUPLICATE_KEY { slip::named(&found, text) } else { None };
-        typed.unwrap_or(found).into()
+        let typo = if diagnostic.code == code::DUPLICATE_KEY { slip::named(&diagnostic, text) } else { None };
+        typo.unwrap_or(diagnostic).into()
     })
 }
 
-/// Reads a document as [`parse`] does, but keeps only the scalars, `metadata` and `spec` of its objects. Every other
-/// collection is left empty.
+/// Parses a document like [`parse`], but keeps only the scalar fields, `metadata` and `spec` of each object. All other
+/// collections are left empty.
 ///
 /// # Errors
 ///
-/// As of [`parse`], when the last of two keys counts.
+/// Fails like [`parse`] with [`Duplicates::LastWins`].
 pub fn skim(source: SourceId, text: &str, span: Span) -> Result<Node, Diagnostics> {
-    let builder = Builder { extent: Extent::Object, ..Builder::new(source, Duplicates::LastWins) };
-    read(builder, text, span).map_err(|fault| fault.diagnostic(source).into())
+    let builder = Builder { retention: Retention::Object, ..Builder::new(source, Duplicates::LastWins) };
+    read(builder, text, span).map_err(|error| error.diagnostic(source).into())
 }
 
-fn read(mut builder: Builder, text: &str, span: Span) -> Result<Node, Fault> {
+fn read(mut builder: Builder, text: &str, span: Span) -> Result<Node, ParseError> {
     let range = span.range();
     if text.get(range.clone()).is_none() {
         let end = text.len();
-        return Err(Fault::new(end..end, "the text ends before the document does", "report this as a defect of `rmq`"));
+        return Err(ParseError::new(end..end, "the text ends before the document does", "report this as a defect of `rmq`"));
     }
     if builder.duplicates == Duplicates::Refuse {
-        breaks::refuse(text, range.clone())?;
+        breaks::reject_unicode_breaks(text, range.clone())?;
     }
     let empty = Node { value: Value::Null, location: Some(builder.locate(range.start..range.start)) };
-    event::read(text, range, |item| builder.take(item))?;
+    event::read(text, range, |item| builder.handle_event(item))?;
     Ok(builder.root.unwrap_or(empty))
 }
 
-/// Returns the finding for a separator line that Kubernetes refuses.
+/// Returns the diagnostic for a document separator that Kubernetes rejects.
 pub fn split_diagnostic(source: SourceId, error: super::SplitError) -> Diagnostic {
     Diagnostic::error(code::INVALID_YAML, "a line that begins with `---` goes on with text")
         .at(Location { source, span: error.line })
         .help("put the text on the next line, or indent the line if it belongs to a longer text")
 }
 
-/// A finished value with what its repetition costs.
+/// A completed node, with the cost of copying it for an alias.
 #[derive(Clone)]
-struct Built {
+struct CompletedNode {
     node: Node,
     cost: Cost,
 }
 
-/// What is kept of a collection.
+/// How much of a collection is stored.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Extent {
-    /// All of it.
-    Whole,
-    /// The fields of an object by which it is known.
+enum Retention {
+    /// The entire collection.
+    All,
+    /// The fields that identify a Kubernetes object.
     Object,
     /// A list of objects.
     Objects,
-    /// Only that it is there.
-    Nothing,
+    /// An empty collection of the same type.
+    Empty,
 }
 
-/// A collection whose end was not read yet.
-struct Open {
-    extent: Extent,
+/// A collection whose end has not been parsed yet.
+struct OpenCollection {
+    retention: Retention,
     anchor: usize,
     is_flow: bool,
     range: Range<usize>,
     cost: Cost,
-    kind: Kind,
+    kind: Collection,
 }
 
-enum Kind {
+enum Collection {
     Sequence(Vec<Node>),
-    Mapping(Pairs),
+    Mapping(MappingBuilder),
 }
 
 struct Builder {
-    /// What is kept of the document.
-    extent: Extent,
+    /// How much of the root collection is stored.
+    retention: Retention,
     source: SourceId,
     duplicates: Duplicates,
-    stack: Vec<Open>,
-    anchors: BTreeMap<usize, Built>,
-    account: Account,
+    stack: Vec<OpenCollection>,
+    anchors: BTreeMap<usize, CompletedNode>,
+    budget: AliasBudget,
     root: Option<Node>,
 }
 
 impl Builder {
     fn new(source: SourceId, duplicates: Duplicates) -> Self {
         Self {
-            extent: Extent::Whole,
+            retention: Retention::All,
             source,
             duplicates,
             stack: Vec::new(),
             anchors: BTreeMap::new(),
-            account: Account::default(),
+            budget: AliasBudget::default(),
             root: None,
         }
     }
@@ -137,7 +137,7 @@ impl Builder {
         Location { source: self.source, span: Span::new(range.start, range.end) }
     }
 
-    fn take(&mut self, item: Item<'_>) -> Result<(), Fault> {
+    fn handle_event(&mut self, item: SpannedEvent<'_>) -> Result<(), ParseError> {
         match item.event {
             Event::Scalar { ref text, is_plain } => return self.scalar(&item, text, is_plain),
             Event::SequenceStart | Event::MappingStart => self.open(&item),
@@ -147,17 +147,17 @@ impl Builder {
         Ok(())
     }
 
-    fn open(&mut self, item: &Item<'_>) {
-        self.account.decode();
+    fn open(&mut self, item: &SpannedEvent<'_>) {
+        self.budget.count_value();
         let range = item.range.clone();
-        // What has an anchor is kept whole: an alias may repeat it in a place that is kept.
-        let extent = if item.anchor == 0 { self.next_extent() } else { Extent::Whole };
+        // Store anchored collections in full, because an alias may refer to them from a field that is stored.
+        let retention = if item.anchor == 0 { self.next_retention() } else { Retention::All };
         let kind = match item.event {
-            Event::MappingStart => Kind::Mapping(Pairs::new(self.source, self.duplicates, extent != Extent::Nothing)),
-            _ => Kind::Sequence(Vec::new()),
+            Event::MappingStart => Collection::Mapping(MappingBuilder::new(self.source, self.duplicates, retention != Retention::Empty)),
+            _ => Collection::Sequence(Vec::new()),
         };
-        self.stack.push(Open {
-            extent,
+        self.stack.push(OpenCollection {
+            retention,
             anchor: item.anchor,
             is_flow: item.is_flow,
             range,
@@ -166,110 +166,110 @@ impl Builder {
         });
     }
 
-    /// Returns what is kept of a collection that begins here.
-    fn next_extent(&self) -> Extent {
-        let Some(open) = self.stack.last() else { return self.extent };
-        match (&open.kind, open.extent) {
-            (_, Extent::Whole) => Extent::Whole,
-            (Kind::Mapping(pairs), _) if pairs.expects_merge() => Extent::Whole,
-            (Kind::Mapping(pairs), Extent::Object) => match pairs.name() {
-                Some("metadata" | "spec") => Extent::Whole,
-                Some("items") => Extent::Objects,
-                _ => Extent::Nothing,
+    /// Returns how much to store of the collection that starts next.
+    fn next_retention(&self) -> Retention {
+        let Some(open) = self.stack.last() else { return self.retention };
+        match (&open.kind, open.retention) {
+            (_, Retention::All) => Retention::All,
+            (Collection::Mapping(mapping), _) if mapping.expects_merge() => Retention::All,
+            (Collection::Mapping(mapping), Retention::Object) => match mapping.pending_key() {
+                Some("metadata" | "spec") => Retention::All,
+                Some("items") => Retention::Objects,
+                _ => Retention::Empty,
             },
-            (Kind::Sequence(_), Extent::Objects) => Extent::Object,
-            _ => Extent::Nothing,
+            (Collection::Sequence(_), Retention::Objects) => Retention::Object,
+            _ => Retention::Empty,
         }
     }
 
-    fn close(&mut self, end: usize) -> Result<(), Fault> {
+    fn close(&mut self, end: usize) -> Result<(), ParseError> {
         let Some(mut open) = self.stack.pop() else { return Ok(()) };
         if open.is_flow {
             open.range.end = end;
         }
         let value = match open.kind {
-            Kind::Sequence(items) => Value::Sequence(items),
-            Kind::Mapping(pairs) => Value::Mapping(pairs.finish()),
+            Collection::Sequence(items) => Value::Sequence(items),
+            Collection::Mapping(mapping) => Value::Mapping(mapping.finish()),
         };
-        self.anchor_and_place(value, open.cost, open.anchor, open.range)
+        self.anchor_and_attach(value, open.cost, open.anchor, open.range)
     }
 
-    fn scalar(&mut self, item: &Item<'_>, text: &str, is_plain: bool) -> Result<(), Fault> {
+    fn scalar(&mut self, item: &SpannedEvent<'_>, text: &str, is_plain: bool) -> Result<(), ParseError> {
         let tag = item.tag.as_deref();
-        let mapping = self.pairs().filter(|pairs| pairs.expects_key());
+        let awaiting_key = self.current_mapping().filter(|mapping| mapping.expects_key());
         if scalar::is_merge(text, is_plain, tag)
-            && let Some(pairs) = mapping
+            && let Some(mapping) = awaiting_key
         {
-            pairs.set_merge_key();
+            mapping.set_merge_key();
             return Ok(());
         }
         let value = match tag {
             None if is_plain => scalar::resolve_plain(text),
             None => Value::String(text.to_owned()),
             Some(tag) => scalar::resolve_tagged(tag, text)
-                .map_err(|message| Fault::new(item.range.clone(), message, "remove the tag"))?,
+                .map_err(|message| ParseError::new(item.range.clone(), message, "remove the tag"))?,
         };
-        self.account.decode();
+        self.budget.count_value();
         let cost = Cost::scalar(&value);
-        self.anchor_and_place(value, cost, item.anchor, item.range.clone())
+        self.anchor_and_attach(value, cost, item.anchor, item.range.clone())
     }
 
-    fn alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), Fault> {
+    fn alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
         let Some(target) = self.anchors.get(&anchor) else {
-            return Err(Fault::new(range, "the alias stands inside of what it names", "write the value out"));
+            return Err(ParseError::new(range, "the alias stands inside of what it names", "write the value out"));
         };
-        self.account.repeat(target.cost).map_err(|message| Fault::new(range.clone(), message, COPIES))?;
-        let built = Built { node: target.node.clone(), cost: target.cost.alias() };
-        let is_mapping = built.node.as_mapping().is_some();
-        if !is_mapping && self.pairs().is_some_and(|pairs| pairs.expects_merge()) {
-            return Err(pairs::not_a_mapping(&range));
+        self.budget.count_alias(target.cost).map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
+        let completed = CompletedNode { node: target.node.clone(), cost: target.cost.alias() };
+        let is_mapping = completed.node.as_mapping().is_some();
+        if !is_mapping && self.current_mapping().is_some_and(|mapping| mapping.expects_merge()) {
+            return Err(mapping_builder::not_a_mapping(&range));
         }
-        self.place(built, range)
+        self.attach(completed, range)
     }
 
-    fn anchor_and_place(&mut self, value: Value, cost: Cost, anchor: usize, range: Range<usize>) -> Result<(), Fault> {
-        let built = Built { node: Node { value, location: Some(self.locate(range.clone())) }, cost };
+    fn anchor_and_attach(&mut self, value: Value, cost: Cost, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
+        let completed = CompletedNode { node: Node { value, location: Some(self.locate(range.clone())) }, cost };
         if anchor != 0 {
-            self.account.keep(cost).map_err(|message| Fault::new(range.clone(), message, COPIES))?;
-            self.anchors.insert(anchor, built.clone());
+            self.budget.count_anchor(cost).map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
+            self.anchors.insert(anchor, completed.clone());
         }
-        self.place(built, range)
+        self.attach(completed, range)
     }
 
-    /// Puts a finished value where it belongs; `range` is what it takes in the open collection.
-    fn place(&mut self, mut built: Built, range: Range<usize>) -> Result<(), Fault> {
-        if !self.pairs().is_some_and(|pairs| pairs.expects_key()) {
-            built.node.value = scalar::settle(built.node.value)
-                .map_err(|message| Fault::new(range.clone(), message, "write a finite number, or put it in quotes"))?;
+    /// Attaches a completed node to the open collection. `range` is where the node, or its alias, appears in the text.
+    fn attach(&mut self, mut completed: CompletedNode, range: Range<usize>) -> Result<(), ParseError> {
+        if !self.current_mapping().is_some_and(|mapping| mapping.expects_key()) {
+            completed.node.value = scalar::normalize(completed.node.value)
+                .map_err(|message| ParseError::new(range.clone(), message, "write a finite number, or put it in quotes"))?;
         }
         let Some(open) = self.stack.last_mut() else {
-            self.root.get_or_insert(built.node);
+            self.root.get_or_insert(completed.node);
             return Ok(());
         };
         if !open.is_flow {
-            // A block collection has no end of its own: it covers what stands in it.
+            // A block collection has no closing delimiter, so its range spans its children.
             open.range = open.range.start.min(range.start)..open.range.end.max(range.end);
         }
-        open.cost.nest(built.cost);
-        if open.cost.height > DEPTH_LIMIT {
-            return Err(Fault::new(range, TOO_DEEP, "flatten the document"));
+        open.cost.nest(completed.cost);
+        if open.cost.height > MAX_DEPTH {
+            return Err(ParseError::new(range, TOO_DEEP, "flatten the document"));
         }
         match &mut open.kind {
-            Kind::Sequence(items) => {
-                if matches!(open.extent, Extent::Whole | Extent::Objects) {
-                    items.push(built.node);
+            Collection::Sequence(items) => {
+                if matches!(open.retention, Retention::All | Retention::Objects) {
+                    items.push(completed.node);
                 }
                 Ok(())
             }
-            Kind::Mapping(pairs) => pairs.take(built.node, range),
+            Collection::Mapping(mapping) => mapping.push(completed.node, range),
         }
     }
 
-    /// Returns the mapping that is being read, if it is the innermost collection.
-    fn pairs(&mut self) -> Option<&mut Pairs> {
+    /// Returns the innermost open collection, if it is a mapping.
+    fn current_mapping(&mut self) -> Option<&mut MappingBuilder> {
         match &mut self.stack.last_mut()?.kind {
-            Kind::Mapping(pairs) => Some(pairs),
-            Kind::Sequence(_) => None,
+            Collection::Mapping(mapping) => Some(mapping),
+            Collection::Sequence(_) => None,
         }
     }
 }

@@ -4,18 +4,18 @@ use std::fmt;
 
 use super::{Node, Value};
 
-/// The way from the root of an object to a field, printed as the API server prints it.
+/// The path from the root of an object to a field, formatted as in API server errors.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FieldPath {
     steps: Vec<Step>,
 }
 
-/// One step down.
+/// One segment of a path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// To the value of a name in a mapping.
+    /// A mapping key.
     Key(String),
-    /// To an item of a list, counted from 0.
+    /// A zero-based list index.
     Index(usize),
 }
 
@@ -25,38 +25,38 @@ impl FieldPath {
         Self::default()
     }
 
-    /// Returns this path and a name below it.
+    /// Returns this path with a key appended.
     #[must_use]
     pub fn key(mut self, name: impl Into<String>) -> Self {
         self.push_key(name);
         self
     }
 
-    /// Returns this path and an item below it.
+    /// Returns this path with a list index appended.
     #[must_use]
     pub fn index(mut self, index: usize) -> Self {
         self.push_index(index);
         self
     }
 
-    /// Returns this path with the steps of another below it.
+    /// Returns this path with another path appended.
     #[must_use]
-    pub fn join(mut self, below: &Self) -> Self {
-        self.steps.extend_from_slice(&below.steps);
+    pub fn join(mut self, suffix: &Self) -> Self {
+        self.steps.extend_from_slice(&suffix.steps);
         self
     }
 
-    /// Goes down to a name.
+    /// Appends a key.
     pub fn push_key(&mut self, name: impl Into<String>) {
         self.steps.push(Step::Key(name.into()));
     }
 
-    /// Goes down to an item.
+    /// Appends a list index.
     pub fn push_index(&mut self, index: usize) {
         self.steps.push(Step::Index(index));
     }
 
-    /// Goes up one step and returns it; nothing at the root.
+    /// Removes and returns the last step, or `None` at the root.
     pub fn pop(&mut self) -> Option<Step> {
         self.steps.pop()
     }
@@ -67,7 +67,7 @@ impl FieldPath {
     }
 }
 
-/// Makes a path of names: `FieldPath::from(["metadata", "name"])`.
+/// Builds a path from keys: `FieldPath::from(["metadata", "name"])`.
 impl<const N: usize> From<[&str; N]> for FieldPath {
     fn from(names: [&str; N]) -> Self {
         names.into_iter().fold(Self::root(), FieldPath::key)
@@ -76,9 +76,9 @@ impl<const N: usize> From<[&str; N]> for FieldPath {
 
 impl fmt::Display for FieldPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (number, step) in self.steps.iter().enumerate() {
+        for (position, step) in self.steps.iter().enumerate() {
             match step {
-                Step::Key(name) if is_identifier(name) && number == 0 => f.write_str(name)?,
+                Step::Key(name) if is_identifier(name) && position == 0 => f.write_str(name)?,
                 Step::Key(name) if is_identifier(name) => write!(f, ".{name}")?,
                 Step::Key(name) => write!(f, "[{name}]")?,
                 Step::Index(index) => write!(f, "[{index}]")?,
@@ -89,8 +89,8 @@ impl fmt::Display for FieldPath {
 }
 
 fn is_identifier(name: &str) -> bool {
-    let is_letter = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'$');
-    !name.is_empty() && name.bytes().all(is_letter)
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'$');
+    !name.is_empty() && name.bytes().all(is_allowed)
 }
 
 impl Node {
@@ -103,7 +103,7 @@ impl Node {
         })
     }
 
-    /// Returns the value at a path, to change it.
+    /// Returns the value at a path mutably.
     pub fn at_mut(&mut self, path: &FieldPath) -> Option<&mut Self> {
         path.steps.iter().try_fold(self, |node, step| match (&mut node.value, step) {
             (Value::Mapping(mapping), Step::Key(name)) => mapping.get_mut(name).map(|entry| &mut entry.value),
@@ -112,14 +112,14 @@ impl Node {
         })
     }
 
-    /// Returns true when both hold the same values, wherever they were written; the order of names does not count.
+    /// Returns true if both nodes hold the same values, ignoring source locations and key order.
     pub fn is_same(&self, other: &Self) -> bool {
         match (&self.value, &other.value) {
             (Value::Sequence(ours), Value::Sequence(theirs)) => {
                 ours.len() == theirs.len() && ours.iter().zip(theirs).all(|(ours, theirs)| ours.is_same(theirs))
             }
             (Value::Mapping(ours), Value::Mapping(theirs)) => {
-                let same = |name: &str, value: &Self| theirs.get(name).is_some_and(|found| value.is_same(&found.value));
+                let same = |name: &str, value: &Self| theirs.get(name).is_some_and(|entry| value.is_same(&entry.value));
                 ours.len() == theirs.len() && ours.iter().all(|entry| same(&entry.key, &entry.value))
             }
             (ours, theirs) => ours == theirs,

@@ -1,17 +1,17 @@
-//! Single texts, written so that every reader gets them back.
+//! Quotes strings so that every YAML parser reads them back unchanged.
 
 use std::borrow::Cow;
 use std::fmt::Write;
 
 use super::scalar;
 
-/// Longer texts are quoted even if they could stand plain.
+/// Strings of this length or longer are always quoted.
 const PLAIN_LIMIT: usize = 128;
 
-/// Ends of quantities and durations, which may stand plain behind a number.
+/// The quantity and duration suffixes that need no quotes after a number.
 const UNITS: &[&str] = &["m", "k", "Ki", "M", "Mi", "G", "Gi", "T", "Ti", "P", "Pi", "s", "h"];
 
-/// Returns the text as a scalar of a block collection: plain where no reader takes it for something else, else quoted.
+/// Formats a string for a block collection: as a plain scalar if that is unambiguous, otherwise quoted.
 pub fn scalar(text: &str) -> Cow<'_, str> {
     if is_plain_safe(text) { Cow::Borrowed(text) } else { Cow::Owned(quoted(text)) }
 }
@@ -23,14 +23,14 @@ pub fn quoted(text: &str) -> String {
     if text.bytes().all(|byte| is_printable(byte) && !matches!(byte, b'"' | b'\\')) {
         out.push_str(text);
     } else {
-        text.chars().for_each(|found| push_escaped(&mut out, found));
+        text.chars().for_each(|ch| push_escaped(&mut out, ch));
     }
     out.push('"');
     out
 }
 
-/// Returns the text as a `|` block with its lines at `indent`, without a final line end; quoted where a block could be
-/// read back as another text.
+/// Formats a string as a literal (`|`) block scalar indented by `indent`, without a final newline. Falls back to double
+/// quotes if the block scalar might not round-trip.
 pub fn literal(text: &str, indent: usize) -> String {
     let Some(body) = literal_body(text).filter(|_| indent > 0) else { return quoted(text) };
     let mut out = String::with_capacity(2 * text.len());
@@ -38,70 +38,69 @@ pub fn literal(text: &str, indent: usize) -> String {
     out
 }
 
-/// Writes a text as a `|` block, given what [`literal_body`] returns for it.
+/// Writes a literal block scalar. `body` is the result of [`literal_body`] for `text`.
 pub(super) fn push_literal(out: &mut String, text: &str, body: &str, indent: usize) {
     out.push_str(if body.len() == text.len() { "|-" } else { "|" });
     for line in body.split('\n') {
         out.push('\n');
         if !line.is_empty() {
-            push_blanks(out, indent);
+            push_spaces(out, indent);
             out.push_str(line);
         }
     }
 }
 
-/// Writes so many blanks.
-pub(super) fn push_blanks(out: &mut String, count: usize) {
-    const BLANKS: &str = "                                ";
-    match BLANKS.get(..count) {
-        Some(blanks) => out.push_str(blanks),
+pub(super) fn push_spaces(out: &mut String, count: usize) {
+    const SPACES: &str = "                                ";
+    match SPACES.get(..count) {
+        Some(spaces) => out.push_str(spaces),
         None => out.extend(std::iter::repeat_n(' ', count)),
     }
 }
 
-/// Returns the lines of a text that may be written as a block, without the last line end.
+/// Returns `text` without its final newline, or `None` if it cannot safely be written as a literal block scalar.
 pub(super) fn literal_body(text: &str) -> Option<&str> {
     let body = text.strip_suffix('\n').unwrap_or(text);
     let is_blank = |line: &str| !line.is_empty() && line.trim_start().is_empty();
     let starts_or_ends_blank = body.starts_with([' ', '\t', '\n']) || body.ends_with('\n') || body.is_empty();
-    // Without an early end, the processor looks at many bytes at once: scripts are most of what `rmq` renders.
+    // `fold` does not short-circuit, so it can be vectorized. This is a hot path: most rendered bytes are scripts.
     let is_ascii = text.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~' | b'\n' | b'\t'));
-    let is_odd = !is_ascii && text.chars().any(|found| needs_escape(found) && found != '\n' && found != '\t');
-    (!starts_or_ends_blank && !is_odd && !body.split('\n').any(is_blank)).then_some(body)
+    let has_escapes = !is_ascii && text.chars().any(|ch| needs_escape(ch) && ch != '\n' && ch != '\t');
+    (!starts_or_ends_blank && !has_escapes && !body.split('\n').any(is_blank)).then_some(body)
 }
 
-fn push_escaped(out: &mut String, found: char) {
-    match found {
+fn push_escaped(out: &mut String, ch: char) {
+    match ch {
         '"' => out.push_str("\\\""),
         '\\' => out.push_str("\\\\"),
         '\n' => out.push_str("\\n"),
         '\t' => out.push_str("\\t"),
         '\r' => out.push_str("\\r"),
         // Writing to a string cannot fail.
-        _ if needs_escape(found) => drop(write!(out, "\\u{:04x}", u32::from(found))),
-        _ => out.push(found),
+        _ if needs_escape(ch) => drop(write!(out, "\\u{:04x}", u32::from(ch))),
+        _ => out.push(ch),
     }
 }
 
-/// Returns true for the characters of ASCII that can be seen, and the blank.
+/// Returns true for printable ASCII, including the space.
 fn is_printable(byte: u8) -> bool {
     matches!(byte, b' '..=b'~')
 }
 
-fn needs_escape(found: char) -> bool {
+fn needs_escape(ch: char) -> bool {
     matches!(
-        found,
+        ch,
         '\0'..='\u{1f}' | '\u{7f}'..='\u{a0}' | '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}'
     )
 }
 
 fn is_plain_safe(text: &str) -> bool {
     let is_short = text.len() < PLAIN_LIMIT;
-    is_short && (is_word(text) || is_quantity(text)) && scalar::is_text(text)
+    is_short && (is_simple_token(text) || is_quantity(text)) && scalar::is_string(text)
 }
 
-/// Returns true for `[A-Za-z/]` followed by such characters, digits, `.`, `_`, `-` and inner colons without blanks.
-fn is_word(text: &str) -> bool {
+/// Returns true if `text` matches `[A-Za-z/][A-Za-z0-9._/:-]*` and does not end with a colon.
+fn is_simple_token(text: &str) -> bool {
     let bytes = text.as_bytes();
     let is_start = bytes.first().is_some_and(|byte| byte.is_ascii_alphabetic() || *byte == b'/');
     let is_inner = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-' | b'/' | b':');
@@ -113,11 +112,11 @@ fn is_quantity(text: &str) -> bool {
     if !text.starts_with(|first: char| first.is_ascii_digit()) {
         return false;
     }
-    let number = text.trim_end_matches(|found: char| found.is_ascii_alphabetic());
+    let number = text.trim_end_matches(|ch: char| ch.is_ascii_alphabetic());
     let unit = text.get(number.len()..).unwrap_or_default();
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
+    let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    UNITS.contains(&unit) && !whole.starts_with('0') && is_digits(whole) && is_digits(fraction)
+    UNITS.contains(&unit) && !integer.starts_with('0') && is_digits(integer) && is_digits(fraction)
 }
 
 #[cfg(test)]
@@ -125,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_plain_only_where_nothing_else_is_meant() {
+    fn ambiguous_strings_are_quoted() {
         for (text, want) in [
             ("broker", "broker"),
             ("apache/rocketmq:5.3.1", "apache/rocketmq:5.3.1"),
@@ -145,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn blocks_are_used_only_where_they_are_read_back() {
+    fn literal_blocks_are_used_only_if_they_round_trip() {
         for (text, want) in [
             ("a\nb\n", "|\n  a\n  b"),
             ("a\n\nb", "|-\n  a\n\n  b"),

@@ -1,4 +1,4 @@
-//! What the text of a scalar stands for: the rules of `gopkg.in/yaml.v2`, which Kubernetes reads with.
+//! Resolves scalars to values by the rules of `gopkg.in/yaml.v2`, the parser that Kubernetes uses.
 
 use super::Value;
 use super::number;
@@ -6,25 +6,25 @@ use crate::diagnostic::{Sentence, say};
 
 const NAMESPACE: &str = "tag:yaml.org,2002:";
 
-/// The length of the longest word that stands for something else than itself.
-const LONGEST_WORD: usize = 5;
+/// The length of the longest keyword, such as `false` or `-.inf`.
+const MAX_KEYWORD_LEN: usize = 5;
 
-/// Returns the value of an unquoted, untagged text.
+/// Resolves a plain (unquoted), untagged scalar.
 pub(super) fn resolve_plain(text: &str) -> Value {
-    other_than_text(text).unwrap_or_else(|| text.into())
+    resolve_non_string(text).unwrap_or_else(|| text.into())
 }
 
-/// Returns true when an unquoted, untagged text stands for itself.
-pub(super) fn is_text(text: &str) -> bool {
-    other_than_text(text).is_none()
+/// Returns true if a plain, untagged scalar resolves to a string.
+pub(super) fn is_string(text: &str) -> bool {
+    resolve_non_string(text).is_none()
 }
 
-fn other_than_text(text: &str) -> Option<Value> {
-    let word = if text.len() <= LONGEST_WORD { word(text) } else { None };
-    word.or_else(|| resolve_number(text))
+fn resolve_non_string(text: &str) -> Option<Value> {
+    let keyword = if text.len() <= MAX_KEYWORD_LEN { resolve_keyword(text) } else { None };
+    keyword.or_else(|| resolve_number(text))
 }
 
-fn word(text: &str) -> Option<Value> {
+fn resolve_keyword(text: &str) -> Option<Value> {
     Some(match text {
         "" | "~" | "null" | "Null" | "NULL" => Value::Null,
         "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => Value::Bool(true),
@@ -36,55 +36,55 @@ fn word(text: &str) -> Option<Value> {
     })
 }
 
-/// Returns what one of the words for true and false says.
+/// Parses a YAML 1.1 boolean, such as `true`, `yes` or `off`.
 pub fn flag(text: &str) -> Option<bool> {
-    match word(text)? {
+    match resolve_keyword(text)? {
         Value::Bool(flag) => Some(flag),
         _ => None,
     }
 }
 
-/// Reads a whole number in plain decimal digits: no `+`, no leading zero, no `_`.
+/// Parses an integer in canonical decimal form: no `+`, no leading zero, no `_`.
 pub fn whole(text: &str) -> Option<i64> {
     text.parse().ok().filter(|number: &i64| number.to_string() == text)
 }
 
 fn resolve_number(text: &str) -> Option<Value> {
     match text.as_bytes().first()? {
-        b'.' => number::dotted(text).map(Value::Float),
+        b'.' => number::parse_leading_dot(text).map(Value::Float),
         b'+' | b'-' | b'0'..=b'9' => number::parse(text),
         _ => None,
     }
 }
 
-/// Returns a value as it is after Kubernetes has turned it into JSON: whole floats are integers there.
-pub(super) fn settle(value: Value) -> Result<Value, String> {
+/// Normalizes a value as Kubernetes' conversion to JSON does: integral floats become integers.
+pub(super) fn normalize(value: Value) -> Result<Value, String> {
     match value {
         Value::Float(float) if !float.is_finite() => Err("Kubernetes has no value for infinity or `.nan`".to_owned()),
-        Value::Float(float) => Ok(number::whole(float).map_or(value, Value::Int)),
+        Value::Float(float) => Ok(number::float_to_int(float).map_or(value, Value::Int)),
         _ => Ok(value),
     }
 }
 
-/// Returns the value of a scalar with an explicit tag, or what is wrong with it.
+/// Resolves a scalar that has an explicit tag.
 pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Sentence> {
     let short = tag.strip_prefix(NAMESPACE).unwrap_or("");
     match short {
-        "int" | "float" | "bool" | "null" => typed(short, text).ok_or_else(|| cannot_be(text, short)),
-        "timestamp" => timestamp(text).ok_or_else(|| cannot_be(text, short)),
+        "int" | "float" | "bool" | "null" => resolve_as(short, text).ok_or_else(|| tag_mismatch(text, short)),
+        "timestamp" => timestamp(text).ok_or_else(|| tag_mismatch(text, short)),
         "binary" => base64(text)
-            .map(|bytes| Value::String(decode(&bytes)))
+            .map(|bytes| Value::String(decode_utf8_lossy(&bytes)))
             .ok_or_else(|| "the text after `!!binary` is not Base64".into()),
         _ => Ok(Value::String(text.to_owned())),
     }
 }
 
-fn cannot_be(text: &str, tag: &str) -> Sentence {
+fn tag_mismatch(text: &str, tag: &str) -> Sentence {
     say!("`{}` cannot be read as `!!{}`", text.escape_debug(), tag)
 }
 
-fn typed(tag: &str, text: &str) -> Option<Value> {
-    match (tag, other_than_text(text)?) {
+fn resolve_as(tag: &str, text: &str) -> Option<Value> {
+    match (tag, resolve_non_string(text)?) {
         #[expect(clippy::cast_precision_loss, reason = "`!!float` asks for it")]
         ("float", Value::Int(int)) => Some(Value::Float(int as f64)),
         ("int", value @ (Value::Int(_) | Value::Uint(_)))
@@ -99,12 +99,12 @@ fn timestamp(text: &str) -> Option<Value> {
     let mut parts = text.split(['-', 'T', 't', ' ']);
     let year = parts.next()?;
     let (month, day) = (parts.next()?, parts.next()?);
-    let is_number = |part: &str, most: usize| (1..=most).contains(&part.len()) && part.parse::<u8>().is_ok();
+    let is_number = |part: &str, max_len: usize| (1..=max_len).contains(&part.len()) && part.parse::<u8>().is_ok();
     let is_date = year.len() == 4 && year.parse::<u16>().is_ok() && is_number(month, 2) && is_number(day, 2);
     is_date.then(|| Value::String(text.to_owned()))
 }
 
-/// Returns the bytes of a text in base64 as Go reads it: line ends do not count.
+/// Decodes base64 as Go does, ignoring line endings.
 pub(crate) fn base64(text: &str) -> Option<Vec<u8>> {
     let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
     let body = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);
@@ -145,13 +145,13 @@ fn sextet(byte: u8) -> Option<u32> {
     Some(value.into())
 }
 
-/// Decodes UTF-8 as `encoding/json` does: every byte that does not belong becomes one U+FFFD.
-fn decode(bytes: &[u8]) -> String {
-    let marks = |chunk: &std::str::Utf8Chunk<'_>| "\u{fffd}".repeat(chunk.invalid().len());
-    bytes.utf8_chunks().fold(String::new(), |text, chunk| text + chunk.valid() + &marks(&chunk))
+/// Decodes UTF-8 as `encoding/json` does: each invalid byte becomes one U+FFFD.
+fn decode_utf8_lossy(bytes: &[u8]) -> String {
+    let replacements = |chunk: &std::str::Utf8Chunk<'_>| "\u{fffd}".repeat(chunk.invalid().len());
+    bytes.utf8_chunks().fold(String::new(), |text, chunk| text + chunk.valid() + &replacements(&chunk))
 }
 
-/// Returns true for the key that merges another mapping into this one.
+/// Returns true if the scalar is the merge key `<<`.
 pub(super) fn is_merge(text: &str, is_plain: bool, tag: Option<&str>) -> bool {
     let is_implicit = match tag {
         None => is_plain,
@@ -161,7 +161,7 @@ pub(super) fn is_merge(text: &str, is_plain: bool, tag: Option<&str>) -> bool {
     text == "<<" && is_implicit
 }
 
-/// Returns the text of a key, or what is wrong with it.
+/// Converts a mapping key to a string, as Kubernetes does.
 pub(super) fn key_text(value: Value) -> Result<String, &'static str> {
     match value {
         Value::String(text) => Ok(text),

@@ -1,28 +1,28 @@
-//! Typing mistakes in YAML: look-alike characters such as `：`, invisible ones, and missing spaces.
+//! Detects typos in YAML: look-alike characters such as `：`, invisible characters, and missing spaces.
 //!
-//! YAML takes them for text, and fails further down or not at all. **Invariant:** nothing is refused for one of them alone,
-//! because any may stand in a text.
+//! YAML treats them as ordinary text, so parsing fails later or not at all. **Invariant:** a suspected typo only explains
+//! another error and never causes one, because any of these characters is valid in a string.
 
-use super::fault::{Fault, character_at};
+use super::error::{ParseError, character_at};
 use crate::diagnostic::source::{Location, Span};
 use crate::diagnostic::{Diagnostic, say};
 
-const COLON: &str = "put a space behind the colon: `key: value`";
-const DASH: &str = "begin each item with `- `, a dash and a space";
+const COLON_HELP: &str = "put a space behind the colon: `key: value`";
+const DASH_HELP: &str = "begin each item with `- `, a dash and a space";
 
-/// Stands for a character that should not be there at all.
-const NOTHING: char = '\0';
+/// The replacement for a character that should be deleted.
+const DELETE: char = '\0';
 
-/// Returns the ASCII character in whose place this one stands.
-fn meant(found: char) -> Option<char> {
-    Some(match found {
+/// Returns the ASCII character that a look-alike character resembles.
+fn ascii_equivalent(ch: char) -> Option<char> {
+    Some(match ch {
         '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => ' ',
         '\u{ad}'
         | '\u{180e}'
         | '\u{200b}'..='\u{200f}'
         | '\u{202a}'..='\u{202e}'
         | '\u{2060}'..='\u{206f}'
-        | '\u{feff}' => NOTHING,
+        | '\u{feff}' => DELETE,
         '“' | '”' | '„' | '‟' | '«' | '»' => '"',
         '‘' | '’' | '‚' | '‛' => '\'',
         '‐'..='―' | '−' => '-',
@@ -30,90 +30,90 @@ fn meant(found: char) -> Option<char> {
         '。' => '.',
         '【' => '[',
         '】' => ']',
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(found) - 0xfee0)?,
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(ch) - 0xfee0)?,
         _ => return None,
     })
 }
 
-/// Returns true for characters that look like a space or like nothing.
-pub(crate) fn is_invisible(found: char) -> bool {
-    matches!(meant(found), Some(NOTHING | ' '))
+/// Returns true for zero-width characters and non-ASCII spaces.
+pub(crate) fn is_invisible(ch: char) -> bool {
+    matches!(ascii_equivalent(ch), Some(DELETE | ' '))
 }
 
-/// Returns the value that was meant: look-alikes become ASCII, and a comment, quotes and blanks around it go.
+/// Returns the intended value: converts look-alikes to ASCII, and strips a comment, quotes and surrounding whitespace.
 pub(crate) fn corrected(text: &str) -> String {
-    let typed: String =
-        text.chars().map(|found| meant(found).unwrap_or(found)).filter(|typed| *typed != NOTHING).collect();
-    let value = typed.split(" #").next().unwrap_or_default();
+    let ascii: String =
+        text.chars().map(|ch| ascii_equivalent(ch).unwrap_or(ch)).filter(|ch| *ch != DELETE).collect();
+    let value = ascii.split(" #").next().unwrap_or_default();
     value.trim().trim_matches(['"', '\'']).trim().to_owned()
 }
 
-/// Returns true for all characters that stand in the place of others.
-pub(crate) fn is_odd(found: char) -> bool {
-    meant(found).is_some()
+/// Returns true for look-alike and invisible characters.
+pub(crate) fn is_odd(ch: char) -> bool {
+    ascii_equivalent(ch).is_some()
 }
 
-/// Rewrites a finding so that it names the first look-alike or invisible character at its place, if there is one.
-pub(crate) fn named(found: &Diagnostic, text: &str) -> Option<Diagnostic> {
-    let Location { source, span } = found.location?;
-    let Fault { range, message, help, .. } = first(text.get(span.range())?, |_, _| true)?.moved(span.range().start);
+/// Rewrites a diagnostic to report the first look-alike or invisible character in its span, if there is one.
+pub(crate) fn named(diagnostic: &Diagnostic, text: &str) -> Option<Diagnostic> {
+    let Location { source, span } = diagnostic.location?;
+    let ParseError { range, message, help, .. } = find_lookalike(text.get(span.range())?, |_, _| true)?.offset_by(span.range().start);
     let span = Span::new(range.start, range.end);
-    Some(found.clone().say_instead(*message).at(Location { source, span }).help(help))
+    Some(diagnostic.clone().say_instead(*message).at(Location { source, span }).help(help))
 }
 
-/// Returns the first look-alike character that is wrong; `is_wrong` gets the text before it and the character meant.
-fn first(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<Fault> {
-    let (offset, found, meant) = text.char_indices().find_map(|(offset, found)| {
-        let meant = meant(found)?;
-        is_wrong(text.get(..offset)?, meant).then_some((offset, found, meant))
+/// Reports the first look-alike for which `is_wrong` holds, given the preceding text and the intended character.
+fn find_lookalike(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<ParseError> {
+    let (offset, ch, intended) = text.char_indices().find_map(|(offset, ch)| {
+        let intended = ascii_equivalent(ch)?;
+        is_wrong(text.get(..offset)?, intended).then_some((offset, ch, intended))
     })?;
-    let code = u32::from(found);
-    let (message, help) = match meant {
-        NOTHING => (say!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
+    let code = u32::from(ch);
+    let (message, help) = match intended {
+        DELETE => (say!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
         ' ' => (
             say!("an invisible character, U+{}, stands in the place of a space", format!("{:04X}", code)),
             "type an ordinary space instead; at the end of a line, remove it",
         ),
-        ':' => (say!("`{}` is not the colon of YAML", found), "type `: `, a colon and a space"),
+        ':' => (say!("`{}` is not the colon of YAML", ch), "type `: `, a colon and a space"),
         _ => (
-            say!("`{}` (U+{}) stands in the place of `{}`", found, format!("{:04X}", code), meant),
+            say!("`{}` (U+{}) stands in the place of `{}`", ch, format!("{:04X}", code), intended),
             "type it again with the keyboard switched to English",
         ),
     };
-    Some(Fault::new(offset..offset + found.len_utf8(), message, help))
+    Some(ParseError::new(offset..offset + ch.len_utf8(), message, help))
 }
 
-/// Returns what to do about a blank that is missing in a text that was meant as more than one value.
+/// Returns help for a string that was probably meant as a list or mapping but lacks a space after `-` or `:`.
 pub(crate) fn advice(text: &str) -> Option<&'static str> {
     let is_item = |line: &str| line.strip_prefix('-').is_some_and(|item| item.starts_with(char::is_alphanumeric));
     if text.lines().any(|line| is_item(line.trim_start())) {
-        Some(DASH)
+        Some(DASH_HELP)
     } else if text.contains(':') {
-        Some(COLON)
+        Some(COLON_HELP)
     } else {
         None
     }
 }
 
-/// Lines that belong to other programs: how they begin, what they are, and what to do.
-const FOREIGN: [(&str, &str, &str); 5] = [
+/// Non-YAML lines that often end up in a file, as (prefix, message, help).
+const NON_YAML_LINES: [(&str, &str, &str); 5] = [
     (
         "```",
         "this line is no YAML: it marks the ends of an example in a chat or on a page",
         "remove the lines with three backticks",
     ),
-    ("<<<<<<<", CONFLICT, CHOOSE),
-    ("=======", CONFLICT, CHOOSE),
-    (">>>>>>>", CONFLICT, CHOOSE),
+    ("<<<<<<<", CONFLICT_MESSAGE, CONFLICT_HELP),
+    ("=======", CONFLICT_MESSAGE, CONFLICT_HELP),
+    (">>>>>>>", CONFLICT_MESSAGE, CONFLICT_HELP),
     ("//", "this is no comment in YAML", "begin comments with `#`"),
 ];
-const CONFLICT: &str = "Git left a conflict here";
-const CHOOSE: &str = "keep one of the two versions, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
+const CONFLICT_MESSAGE: &str = "Git left a conflict here";
+const CONFLICT_HELP: &str = "keep one of the two versions, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
 
-/// Returns what was typed wrong in the line where reading failed, or in the one above it: the parser often notices a
-/// mistake one line late. `is_about_keys` is true when no key was found, or one too many.
-pub(super) fn around(text: &str, place: usize, is_about_keys: bool) -> Option<Fault> {
-    let end = text.get(place..)?.find('\n').map_or(text.len(), |end| place + end);
+/// Looks for a typo in the line where parsing failed and in the previous line, because the parser often fails one line
+/// late. `is_key_error` is true if the parser reported a missing or unexpected key.
+pub(super) fn find_near(text: &str, position: usize, is_key_error: bool) -> Option<ParseError> {
+    let end = text.get(position..)?.find('\n').map_or(text.len(), |end| position + end);
     let mut start = end + 1;
     let lines = text.get(..end)?.rsplit('\n').map(|line| {
         start -= line.len() + 1;
@@ -121,63 +121,63 @@ pub(super) fn around(text: &str, place: usize, is_about_keys: bool) -> Option<Fa
     });
     let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
     let (start, line) = lines.next()?;
-    let read = line.get(..character_at(text, place).end - start).unwrap_or(line);
-    let here = foreign(line).or_else(|| first(read, is_structure)).or_else(|| is_about_keys.then(|| dash(line))?);
+    let consumed = line.get(..character_at(text, position).end - start).unwrap_or(line);
+    let here = non_yaml_line(line).or_else(|| find_lookalike(consumed, is_syntax)).or_else(|| is_key_error.then(|| missing_space_after_dash(line))?);
     if let Some(here) = here {
-        return Some(here.moved(start));
+        return Some(here.offset_by(start));
     }
     let (start, line) = lines.next()?;
-    let is_wrong = |before: &str, meant| {
-        let is_end = matches!(meant, ']' | '}') && before.contains(['[', '{']);
-        is_end || (!has_key(line) && is_structure(before, meant))
+    let is_wrong = |before: &str, intended| {
+        let is_end = matches!(intended, ']' | '}') && before.contains(['[', '{']);
+        is_end || (!has_key(line) && is_syntax(before, intended))
     };
-    let blank = || is_about_keys.then(|| dash(line).or_else(|| colon(line)))?;
+    let missing_space = || is_key_error.then(|| missing_space_after_dash(line).or_else(|| malformed_key(line)))?;
     // After a `//` comment at the top of JSON, the parser fails at the first key.
-    let top = || foreign(text.lines().next()?).filter(|_| line.trim() == "{");
-    top().or_else(|| Some(foreign(line).or_else(|| first(line, is_wrong)).or_else(blank)?.moved(start)))
+    let top = || non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
+    top().or_else(|| Some(non_yaml_line(line).or_else(|| find_lookalike(line, is_wrong)).or_else(missing_space)?.offset_by(start)))
 }
 
-/// Finds a typographic quote in the line where an unclosed quoted text begins.
-pub(super) fn end_of_quote(text: &str, place: usize) -> Option<Fault> {
-    let line = text.get(place..)?.lines().next()?;
-    Some(first(line, |_, meant| matches!(meant, '"' | '\''))?.moved(place))
+/// Finds a typographic quote in the line where an unclosed quoted scalar starts.
+pub(super) fn find_typographic_quote(text: &str, position: usize) -> Option<ParseError> {
+    let line = text.get(position..)?.lines().next()?;
+    Some(find_lookalike(line, |_, intended| matches!(intended, '"' | '\''))?.offset_by(position))
 }
 
-fn foreign(line: &str) -> Option<Fault> {
+fn non_yaml_line(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
-    let (mark, message, help) = FOREIGN.into_iter().find(|(mark, ..)| line.trim_start().starts_with(mark))?;
-    Some(Fault::new(start..start + mark.len(), message, help))
+    let (prefix, message, help) = NON_YAML_LINES.into_iter().find(|(prefix, ..)| line.trim_start().starts_with(prefix))?;
+    Some(ParseError::new(start..start + prefix.len(), message, help))
 }
 
 fn has_key(line: &str) -> bool {
     line.contains(": ") || line.trim_end().ends_with(':')
 }
 
-/// Returns the dash of an item that no space stands behind.
-fn dash(line: &str) -> Option<Fault> {
+/// Reports a list item that lacks the space after its dash.
+fn missing_space_after_dash(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
-    (advice(line) == Some(DASH)).then(|| Fault::new(start..start + 1, "no space stands behind this dash", DASH))
+    (advice(line) == Some(DASH_HELP)).then(|| ParseError::new(start..start + 1, "no space stands behind this dash", DASH_HELP))
 }
 
-/// Returns what is missing in a line that was meant to hold a key.
-fn colon(line: &str) -> Option<Fault> {
+/// Reports a key that lacks its colon, or the space after the colon.
+fn malformed_key(line: &str) -> Option<ParseError> {
     let code = line.trim_end();
     if has_key(code) || code.trim_start().contains(['-', ' ']) {
         return None;
     }
     let (at, message, help) = match code.find(':') {
-        Some(colon) => (colon, "no space stands behind this colon", COLON),
+        Some(offset) => (offset, "no space stands behind this colon", COLON_HELP),
         None => (code.len().checked_sub(1)?, "no colon stands behind this key", "put `: ` behind it"),
     };
-    Some(Fault::new(character_at(code, at), message, help))
+    Some(ParseError::new(character_at(code, at), message, help))
 }
 
-/// Returns true where YAML reads the character that is meant as more than text.
-fn is_structure(before: &str, meant: char) -> bool {
-    let gap = before.trim_end_matches(|found| is_invisible(found) || found == ' ');
+/// Returns true if the intended character would be YAML syntax, rather than text, after `before`.
+fn is_syntax(before: &str, intended: char) -> bool {
+    let gap = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
     let is_first = gap.is_empty() || gap.ends_with([':', '[', '{', ',']) || gap.trim_start() == "-";
-    match meant {
-        NOTHING | ' ' | '"' | '\'' | '-' | '#' => is_first,
+    match intended {
+        DELETE | ' ' | '"' | '\'' | '-' | '#' => is_first,
         ':' => !before.contains(": "),
         ',' | '[' | ']' | '{' | '}' => is_first || before.contains(['[', '{']),
         _ => false,

@@ -1,10 +1,9 @@
-//! Cuts a stream into documents by the rule of Kubernetes' own reader.
+//! Splits multi-document YAML into documents, as Kubernetes does.
 //!
-//! The rule is that of `YAMLReader` in `k8s.io/apimachinery/pkg/util/yaml`: it looks at lines, not at YAML, so a line
-//! that begins with `---` ends a document even inside a quoted text. A stream that begins with `{` is tried as a row of
-//! JSON objects first.
+//! This follows `YAMLReader` in `k8s.io/apimachinery/pkg/util/yaml`, which is line-based: a line that starts with `---`
+//! ends a document even inside a quoted scalar. Input that starts with `{` is first tried as concatenated JSON objects.
 //!
-//! **Invariant:** the `whole` spans of all chunks, joined, are the stream.
+//! **Invariant:** concatenating the `whole` spans of all chunks reproduces the input.
 
 use std::ops::Range;
 
@@ -13,45 +12,45 @@ use serde::de::IgnoredAny;
 
 use crate::diagnostic::source::Span;
 
-const MARK: &str = "---";
+const SEPARATOR: &str = "---";
 
-/// One document of a stream, possibly an empty one.
+/// One document of the input, possibly empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chunk {
-    /// All its bytes with the separator line before it.
+    /// The span of the document, including the preceding separator line.
     pub whole: Span,
-    /// The bytes that are read as YAML.
+    /// The span that is parsed as YAML.
     pub content: Span,
-    /// Whether a separator line stood before it.
+    /// Whether a separator line precedes the document.
     pub separated: bool,
 }
 
-/// A line that begins with `---` and goes on with something else than blanks or a comment.
+/// An invalid separator: `---` followed by something other than whitespace or a comment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SplitError {
-    /// The text of the line, without its end.
+    /// The span of the line, without its line ending.
     pub line: Span,
 }
 
-/// Cuts a stream into its documents, in order.
+/// Splits multi-document YAML into its documents, in order.
 ///
 /// # Errors
 ///
-/// Kubernetes refuses a whole stream with a broken separator line, so no document is returned.
+/// Fails at an invalid separator line. Kubernetes rejects the entire input in that case, so no document is returned.
 pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
     let (mut chunks, start) = leading_json(text);
-    let mut open = Open { whole: start, content: start, separated: false };
-    for line in marked_lines(text, start) {
-        let written = text.get(line.clone()).unwrap_or_default();
-        let rest = written.strip_prefix(MARK).unwrap_or_default().trim();
+    let mut open = OpenChunk { whole: start, content: start, separated: false };
+    for line in separator_lines(text, start) {
+        let line_text = text.get(line.clone()).unwrap_or_default();
+        let rest = line_text.strip_prefix(SEPARATOR).unwrap_or_default().trim();
         if !rest.is_empty() && !rest.starts_with('#') {
-            return Err(SplitError { line: Span::new(line.start, line.start + written.trim_end().len()) });
+            return Err(SplitError { line: Span::new(line.start, line.start + line_text.trim_end().len()) });
         }
         if line.start > open.content {
             chunks.push(open.close(line.start));
-            open = Open { whole: line.start, content: line.end, separated: true };
+            open = OpenChunk { whole: line.start, content: line.end, separated: true };
         } else {
-            // The reader keeps a separator that no document stands before: the parser sees it.
+            // `YAMLReader` passes a separator on to the parser if no content precedes it.
             open.separated = true;
         }
     }
@@ -61,22 +60,22 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
     Ok(chunks)
 }
 
-struct Open {
+struct OpenChunk {
     whole: usize,
     content: usize,
     separated: bool,
 }
 
-impl Open {
+impl OpenChunk {
     fn close(&self, end: usize) -> Chunk {
         Chunk { whole: Span::new(self.whole, end), content: Span::new(self.content, end), separated: self.separated }
     }
 }
 
-/// Returns the lines that begin with the mark, with their ends; the first line begins at `start`.
-fn marked_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
+/// Returns the ranges of the lines that start with `---`, including their line endings, from offset `start` on.
+fn separator_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
     let rest = text.as_bytes().get(start..).unwrap_or_default();
-    let first = rest.starts_with(MARK.as_bytes()).then_some(0);
+    let first = rest.starts_with(SEPARATOR.as_bytes()).then_some(0);
     let others = memmem::find_iter(rest, b"\n---").map(|before| before + 1);
     first.into_iter().chain(others).map(move |begin| {
         let line = rest.get(begin..).unwrap_or_default();
@@ -85,7 +84,7 @@ fn marked_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> 
     })
 }
 
-/// Returns the JSON objects at the front of a stream, and where YAML goes on.
+/// Returns the leading JSON objects of the input, and the offset at which YAML starts.
 fn leading_json(text: &str) -> (Vec<Chunk>, usize) {
     let mut chunks = Vec::new();
     let mut start = 0;
@@ -105,7 +104,7 @@ fn leading_json(text: &str) -> (Vec<Chunk>, usize) {
     (chunks, end)
 }
 
-/// Returns where YAML goes on behind a JSON object: behind blanks, and on the next line if nothing else is on this one.
+/// Returns the offset at which YAML starts after a JSON object, skipping whitespace up to the start of the next line.
 fn yaml_start(text: &str, end: usize) -> usize {
     let rest = text.get(end..).unwrap_or_default();
     let line = rest.split_inclusive('\n').next().unwrap_or_default();
@@ -117,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn documents_are_cut_at_separator_lines() {
+    fn documents_are_split_at_separator_lines() {
         for (text, want) in [
             ("", &[][..]),
             ("a: 1\n", &["a: 1\n"]),

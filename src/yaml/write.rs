@@ -1,61 +1,61 @@
-//! Writes nodes as YAML that every reader reads back alike.
+//! Serializes nodes as YAML that all parsers interpret identically.
 //!
-//! The style is that of `kubectl`: two blanks per level, items of a list in the column of its key.
+//! The style matches `kubectl`: two spaces per level, and list items not indented under their key.
 
 pub use super::quote::{literal, quoted, scalar};
 
 use std::fmt::Write;
 
 use super::number;
-use super::quote::{literal_body, push_blanks, push_literal};
+use super::quote::{literal_body, push_spaces, push_literal};
 use super::{Mapping, Node, Value};
 
-/// Longer keys are written behind a `?`, as 1,024 characters are the limit for others.
-const KEY_LIMIT: usize = 1000;
+/// Longer keys use the explicit `?` syntax, because YAML limits implicit keys to 1,024 characters.
+const MAX_IMPLICIT_KEY_LEN: usize = 1000;
 
-/// Returns a whole document, ended by a line end.
+/// Serializes a document, with a final newline.
 pub fn document(node: &Node) -> String {
     let mut out = block(node, 0);
     out.push('\n');
     out
 }
 
-/// Returns a text with the line ends of a document: those of its first line.
+/// Converts `text` to the line endings of `document`, as determined by its first line.
 pub fn with_line_ends_of(document: &str, text: String) -> String {
     let is_crlf = document.split_once('\n').is_some_and(|(first, _)| first.ends_with('\r'));
     if is_crlf { text.replace('\n', "\r\n") } else { text }
 }
 
-/// Returns a value in block style: every line, the first included, begins with `indent` blanks; no final line end.
+/// Serializes a value in block style, with every line indented by `indent` spaces and no final newline.
 pub fn block(node: &Node, indent: usize) -> String {
     let mut out = String::new();
     push_block(&mut out, node, indent);
     out
 }
 
-/// Writes what [`block`] returns.
+/// Appends the output of [`block`] to `out`.
 pub fn push_block(out: &mut String, node: &Node, indent: usize) {
-    push_blanks(out, indent);
+    push_spaces(out, indent);
     push_node(out, node, indent);
 }
 
-/// Writes one `key: value` in block style: every line begins with `indent` blanks; no final line end.
+/// Writes one `key: value` entry in block style, with every line indented by `indent` spaces and no final newline.
 pub fn push_block_entry(out: &mut String, key: &str, value: &Node, indent: usize) {
-    push_blanks(out, indent);
+    push_spaces(out, indent);
     push_entry(out, key, value, indent);
 }
 
-/// Returns a value in one line, in brackets and quotes: valid YAML and, but for keys beyond 1,000 characters, JSON.
+/// Serializes a value on one line in flow style. The result is also JSON, unless a key exceeds 1,000 characters.
 pub fn flow(node: &Node) -> String {
     let mut out = String::new();
     push_flow(&mut out, node);
     out
 }
 
-/// Writes a key with its value; lines behind the first get `indent` blanks or more.
+/// Writes a key and its value. Lines after the first are indented by at least `indent` spaces.
 pub(super) fn push_entry(out: &mut String, name: &str, value: &Node, indent: usize) {
     let key = scalar(name);
-    if key.len() <= KEY_LIMIT {
+    if key.len() <= MAX_IMPLICIT_KEY_LEN {
         out.push_str(&key);
         out.push(':');
         return push_value(out, value, indent);
@@ -64,12 +64,12 @@ pub(super) fn push_entry(out: &mut String, name: &str, value: &Node, indent: usi
     out.push_str(&key);
     push_line(out, indent);
     out.push(':');
-    // Behind a `?` key, a list in the same column would be a list of its own.
+    // After an explicit `?` key, an unindented list would not be read as the key's value.
     let shift = if value.as_sequence().is_some() { 2 } else { 0 };
     push_value(out, value, indent + shift);
 }
 
-/// Writes a value behind `key:`, with the blank or line end between them.
+/// Writes the value after `key:`, including the separating space or newline.
 pub(super) fn push_value(out: &mut String, value: &Node, indent: usize) {
     match &value.value {
         Value::Mapping(mapping) if !mapping.is_empty() => {
@@ -87,7 +87,7 @@ pub(super) fn push_value(out: &mut String, value: &Node, indent: usize) {
     }
 }
 
-/// Writes a value whose first line is indented already; the others get `indent` blanks.
+/// Writes a value at the current position. Lines after the first are indented by `indent` spaces.
 pub(super) fn push_node(out: &mut String, node: &Node, indent: usize) {
     match &node.value {
         Value::Mapping(mapping) if !mapping.is_empty() => push_mapping(out, mapping, indent),
@@ -106,8 +106,8 @@ fn push_text(out: &mut String, text: &str, indent: usize) {
 }
 
 fn push_mapping(out: &mut String, mapping: &Mapping, indent: usize) {
-    for (number, entry) in mapping.iter().enumerate() {
-        if number > 0 {
+    for (index, entry) in mapping.iter().enumerate() {
+        if index > 0 {
             push_line(out, indent);
         }
         push_entry(out, &entry.key, &entry.value, indent);
@@ -115,8 +115,8 @@ fn push_mapping(out: &mut String, mapping: &Mapping, indent: usize) {
 }
 
 pub(super) fn push_items(out: &mut String, items: &[Node], indent: usize) {
-    for (number, item) in items.iter().enumerate() {
-        if number > 0 {
+    for (index, item) in items.iter().enumerate() {
+        if index > 0 {
             push_line(out, indent);
         }
         out.push_str("- ");
@@ -126,7 +126,7 @@ pub(super) fn push_items(out: &mut String, items: &[Node], indent: usize) {
 
 fn push_line(out: &mut String, indent: usize) {
     out.push('\n');
-    push_blanks(out, indent);
+    push_spaces(out, indent);
 }
 
 fn push_flow(out: &mut String, node: &Node) {
@@ -135,13 +135,13 @@ fn push_flow(out: &mut String, node: &Node) {
         // Writing to a string cannot fail.
         Value::Int(int) => drop(write!(out, "{int}")),
         Value::Uint(uint) => drop(write!(out, "{uint}")),
-        Value::Float(float) if float.is_finite() => out.push_str(&number::print_json(*float)),
+        Value::Float(float) if float.is_finite() => out.push_str(&index::print_json(*float)),
         Value::Null | Value::Float(_) => out.push_str("null"),
         Value::String(text) => out.push_str(&quoted(text)),
         Value::Sequence(items) => {
             out.push('[');
-            for (number, item) in items.iter().enumerate() {
-                out.push_str(if number > 0 { ", " } else { "" });
+            for (index, item) in items.iter().enumerate() {
+                out.push_str(if index > 0 { ", " } else { "" });
                 push_flow(out, item);
             }
             out.push(']');
@@ -152,18 +152,18 @@ fn push_flow(out: &mut String, node: &Node) {
 
 fn push_flow_mapping(out: &mut String, mapping: &Mapping) {
     out.push('{');
-    for (number, entry) in mapping.iter().enumerate() {
-        out.push_str(if number > 0 { ", " } else { "" });
+    for (index, entry) in mapping.iter().enumerate() {
+        out.push_str(if index > 0 { ", " } else { "" });
         push_flow_key(out, &entry.key);
         push_flow(out, &entry.value);
     }
     out.push('}');
 }
 
-/// Writes the name and the colon of an entry in brackets.
+/// Writes the key and colon of a flow mapping entry.
 pub(super) fn push_flow_key(out: &mut String, name: &str) {
     let key = quoted(name);
-    out.push_str(if key.len() > KEY_LIMIT { "? " } else { "" });
+    out.push_str(if key.len() > MAX_IMPLICIT_KEY_LEN { "? " } else { "" });
     out.push_str(&key);
     out.push_str(": ");
 }

@@ -1,9 +1,9 @@
-//! The changes that turn one tree into another.
+//! Computes the difference between two trees as a list of changes.
 
 use super::Change;
 use crate::yaml::{FieldPath, Node, Value};
 
-/// Returns changes that make `before` the same as `after`, as small as they can be without moving items of lists.
+/// Returns the smallest changes that turn `before` into `after` without moving list items.
 pub fn between(before: &Node, after: &Node) -> Vec<Change> {
     let mut changes = Vec::new();
     compare(before, after, &FieldPath::root(), &mut changes);
@@ -20,7 +20,7 @@ fn compare(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Chan
             for entry in new {
                 let path = path.clone().key(&entry.key);
                 match old.get(&entry.key) {
-                    Some(known) => compare(&known.value, &entry.value, &path, changes),
+                    Some(existing) => compare(&existing.value, &entry.value, &path, changes),
                     None => changes.push(Change::Set(path, entry.value.clone())),
                 }
             }
@@ -29,7 +29,7 @@ fn compare(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Chan
             for (index, item) in new.iter().enumerate() {
                 let path = path.clone().index(index);
                 match old.get(index) {
-                    Some(known) => compare(known, item, &path, changes),
+                    Some(existing) => compare(existing, item, &path, changes),
                     None => changes.push(Change::Set(path, item.clone())),
                 }
             }

@@ -1,27 +1,27 @@
-//! What a change means for the values, wherever they are written.
+//! Changes to a tree of values, independent of how the document is formatted.
 
 use std::ops::Range;
 
 use super::CannotEdit;
 use crate::yaml::{Entry, FieldPath, Mapping, Node, Step, Value};
 
-/// One change of a document.
+/// A change to a document.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
-    /// Gives a place a value; missing mappings above it are made, and an index right behind a list appends to it.
+    /// Sets the value at a path, creating missing parent mappings. An index equal to the list's length appends.
     Set(FieldPath, Node),
-    /// Puts an item before the one with the index that ends the path.
+    /// Inserts an item before the list item at the path.
     Insert(FieldPath, Node),
-    /// Takes a place away; one that is missing anyway is no error.
+    /// Removes the value at a path. A missing value is not an error.
     Remove(FieldPath),
-    /// Puts items in the place of the one with the index that ends the path.
+    /// Replaces the list item at the path with the given items.
     Replace(FieldPath, Vec<Node>),
-    /// Puts items behind the one with the index that ends the path.
+    /// Inserts items after the list item at the path.
     Follow(FieldPath, Vec<Node>),
 }
 
 impl Change {
-    /// Returns the place that changes.
+    /// Returns the path that the change applies to.
     pub fn path(&self) -> &FieldPath {
         match self {
             Self::Set(path, _)
@@ -32,10 +32,10 @@ impl Change {
         }
     }
 
-    /// Returns the same change for an object that stands at `place` in its document.
+    /// Returns this change with `prefix` prepended to its path, for an object that is nested in its document.
     #[must_use]
-    pub fn below(&self, place: &FieldPath) -> Self {
-        let path = place.clone().join(self.path());
+    pub fn below(&self, prefix: &FieldPath) -> Self {
+        let path = prefix.clone().join(self.path());
         match self {
             Self::Set(_, value) => Self::Set(path, value.clone()),
             Self::Insert(_, value) => Self::Insert(path, value.clone()),
@@ -45,14 +45,14 @@ impl Change {
         }
     }
 
-    /// Makes the change on a tree of values.
+    /// Applies the change to a tree of values.
     ///
     /// # Errors
     ///
-    /// `NoSuchPlace` when the path leads through a scalar or to no item of a list.
+    /// Returns `NoSuchPlace` if the path passes through a scalar or a list index is out of range.
     pub fn apply(&self, node: &mut Node) -> Result<(), CannotEdit> {
         match self {
-            Self::Set(path, value) => path.steps().iter().try_fold(node, child).map(|old| old.clone_from(value)),
+            Self::Set(path, value) => path.steps().iter().try_fold(node, child_or_insert).map(|old| old.clone_from(value)),
             Self::Insert(path, value) => splice(node, path, 0..0, std::slice::from_ref(value)),
             Self::Remove(path) => {
                 remove(node, path);
@@ -64,7 +64,7 @@ impl Change {
     }
 }
 
-/// Returns true when the node is a collection that has or can take the child of this step. Null is none.
+/// Returns true if `node` is a collection that has, or can be given, a child at `step`. Null is not a collection.
 pub(super) fn is_container(node: &Node, step: &Step) -> bool {
     match (&node.value, step) {
         (Value::Mapping(_), Step::Key(_)) => true,
@@ -73,7 +73,7 @@ pub(super) fn is_container(node: &Node, step: &Step) -> bool {
     }
 }
 
-/// Returns the collection that holds nothing but a value one step below.
+/// Wraps `value` in a mapping or list that has it as its only child, at `step`.
 pub(super) fn wrap(step: Step, value: Node) -> Node {
     match step {
         Step::Key(key) => {
@@ -85,8 +85,8 @@ pub(super) fn wrap(step: Step, value: Node) -> Node {
     }
 }
 
-/// Returns the value one step down, made as null if it is missing.
-fn child<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, CannotEdit> {
+/// Returns the child at `step`, inserting null if it is missing.
+fn child_or_insert<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, CannotEdit> {
     if node.value == Value::Null {
         node.value = match step {
             Step::Key(_) => Value::Mapping(Mapping::new()),
@@ -111,7 +111,7 @@ fn child<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, CannotEdit
     }
 }
 
-/// Puts items into a list. Counted from the index that ends the path, `replaced` is the range that they replace.
+/// Splices `items` into a list. The `replaced` range is relative to the index at the end of `path`.
 fn splice(node: &mut Node, path: &FieldPath, replaced: Range<usize>, items: &[Node]) -> Result<(), CannotEdit> {
     let mut parent = path.clone();
     let Some(Step::Index(index)) = parent.pop() else { return Err(CannotEdit::NoSuchPlace) };

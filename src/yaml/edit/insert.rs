@@ -1,15 +1,15 @@
 //! Adds a key to a mapping or items to a list.
 
-use super::tree::{Part, Tree};
+use super::tree::{SyntaxNode, SyntaxTree};
 use super::{Attempt, CannotEdit, Edit, change, set};
 use crate::yaml::{Node, Step, write};
 
-pub(super) fn edits(tree: &Tree<'_>, steps: &[Step], value: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
-    let (step, above) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
-    let found = tree.find(above)?;
-    let parent = found.part;
-    if parent.children.is_empty() && !found.is_in_flow && !(parent.is_flow && above.is_empty()) {
-        return set::replace(tree, &found, &change::wrap(step.clone(), value.clone()));
+pub(super) fn edits(tree: &SyntaxTree<'_>, steps: &[Step], value: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
+    let (step, parent_steps) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
+    let target = tree.find(parent_steps)?;
+    let parent = target.node;
+    if parent.children.is_empty() && !target.is_in_flow && !(parent.is_flow && parent_steps.is_empty()) {
+        return set::replace(tree, &target, &change::wrap(step.clone(), value.clone()));
     }
     if parent.keys().any(|key| key.is_merge) {
         return Err(CannotEdit::Merged);
@@ -19,23 +19,23 @@ pub(super) fn edits(tree: &Tree<'_>, steps: &[Step], value: &Node, attempt: Atte
         (Step::Key(_), Attempt::First) => parent.children.len(),
         (Step::Key(_), Attempt::Second) => 0,
     };
-    if found.is_in_flow || parent.is_flow {
-        return Ok(vec![flow(parent, step, value, position)]);
+    if target.is_in_flow || parent.is_flow {
+        return Ok(vec![flow_insertion(parent, step, value, position)]);
     }
     let first = tree.slot(parent, 0)?;
-    let (mut entry, blanks) = (String::new(), " ".repeat(first.column));
+    let (mut entry, indent) = (String::new(), " ".repeat(first.column));
     match step {
         Step::Key(name) => write::push_entry(&mut entry, name, value, first.column),
         Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first.column),
     }
     let Some(before) = position.checked_sub(1) else {
-        return Ok(vec![tree.edit(first.start..first.start, &format!("{entry}\n{blanks}"))]);
+        return Ok(vec![tree.edit(first.start..first.start, &format!("{entry}\n{indent}"))]);
     };
-    let (_, end) = tree.extent(parent, before)?;
-    Ok(vec![tree.edit(end..end, &format!("\n{blanks}{entry}"))])
+    let (_, end) = tree.slot_and_end(parent, before)?;
+    Ok(vec![tree.edit(end..end, &format!("\n{indent}{entry}"))])
 }
 
-fn flow(parent: &Part, step: &Step, value: &Node, position: usize) -> Edit {
+fn flow_insertion(parent: &SyntaxNode, step: &Step, value: &Node, position: usize) -> Edit {
     let mut text = String::new();
     if let Step::Key(name) = step {
         write::push_flow_key(&mut text, name);
@@ -49,28 +49,28 @@ fn flow(parent: &Part, step: &Step, value: &Node, position: usize) -> Edit {
     }
 }
 
-/// What becomes of the item at which others are put in.
+/// Whether new items replace an existing list item or follow it.
 #[derive(Clone, Copy)]
-pub(super) enum Old {
-    Replaced,
-    Followed,
+pub(super) enum SpliceMode {
+    Replace,
+    InsertAfter,
 }
 
-/// Puts several items in the place of one, or behind it.
-pub(super) fn splice(tree: &Tree<'_>, steps: &[Step], items: &[Node], old: Old) -> Result<Vec<Edit>, CannotEdit> {
-    let found = tree.find(steps)?;
-    let (parent, position) = found.parent.ok_or(CannotEdit::NoSuchPlace)?;
-    if found.is_in_flow {
-        let (range, text) = (&found.part.range, items.iter().map(write::flow).collect::<Vec<_>>().join(", "));
-        return Ok(vec![match old {
-            Old::Replaced => (range.clone(), text),
-            Old::Followed => (range.end..range.end, format!(", {text}")),
+/// Replaces a list item with `items`, or inserts them after it.
+pub(super) fn splice(tree: &SyntaxTree<'_>, steps: &[Step], items: &[Node], mode: SpliceMode) -> Result<Vec<Edit>, CannotEdit> {
+    let target = tree.find(steps)?;
+    let (parent, position) = target.parent.ok_or(CannotEdit::NoSuchPlace)?;
+    if target.is_in_flow {
+        let (range, text) = (&target.node.range, items.iter().map(write::flow).collect::<Vec<_>>().join(", "));
+        return Ok(vec![match mode {
+            SpliceMode::Replace => (range.clone(), text),
+            SpliceMode::InsertAfter => (range.end..range.end, format!(", {text}")),
         }]);
     }
-    let (slot, end) = tree.extent(parent, position)?;
-    let (start, mut text) = match old {
-        Old::Replaced => (slot.start, String::new()),
-        Old::Followed => (end, format!("\n{}", " ".repeat(slot.column))),
+    let (slot, end) = tree.slot_and_end(parent, position)?;
+    let (start, mut text) = match mode {
+        SpliceMode::Replace => (slot.start, String::new()),
+        SpliceMode::InsertAfter => (end, format!("\n{}", " ".repeat(slot.column))),
     };
     write::push_items(&mut text, items, slot.column);
     Ok(vec![tree.edit(start..end, &text)])

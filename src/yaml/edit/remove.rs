@@ -1,35 +1,35 @@
-//! Takes a key or an item away, with the comments that belong to it.
+//! Removes a key or list item, together with its attached comments.
 
-use super::tree::Tree;
+use super::tree::SyntaxTree;
 use super::{CannotEdit, Edit, set};
 use crate::yaml::{Mapping, Node, Step};
 
-pub(super) fn edits(tree: &Tree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
-    let found = tree.find(steps)?;
-    let ((parent, position), (_, above)) = found.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
+pub(super) fn edits(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
+    let target = tree.find(steps)?;
+    let ((parent, position), (_, parent_steps)) = target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
     if parent.children.len() == 1 {
-        // The last entry leaves an empty collection: an empty place would mean null.
+        // Removing the last entry must leave `{}` or `[]`, because an empty value is null.
         let empty = if parent.is_mapping { Node::generated(Mapping::new()) } else { Node::generated(Vec::new()) };
-        return set::replace(tree, &tree.find(above)?, &empty);
+        return set::replace(tree, &tree.find(parent_steps)?, &empty);
     }
-    if found.is_in_flow {
-        // One of its commas goes with it.
+    if target.is_in_flow {
+        // Remove one adjacent comma too.
         let range = match parent.children.get(position + 1) {
-            Some(next) => found.part.start()..next.start(),
-            None => parent.child(position - 1)?.range.end..found.part.range.end,
+            Some(next) => target.node.start()..next.start(),
+            None => parent.child(position - 1)?.range.end..target.node.range.end,
         };
         return Ok(vec![(range, String::new())]);
     }
-    let (slot, end) = tree.extent(parent, position)?;
-    let range = if !tree.before(slot.start).trim_start().is_empty() {
-        // `- a: 1` keeps its dash: what follows moves up behind it.
+    let (slot, end) = tree.slot_and_end(parent, position)?;
+    let range = if !tree.line_prefix(slot.start).trim_start().is_empty() {
+        // Keep the dash of `- a: 1`, and move the next entry up to follow it.
         let rest = tree.text.get(end..).unwrap_or_default();
         slot.start..end + rest.len() - rest.trim_start().len()
-    } else if above.is_empty() && position == 0 {
-        // The comments above it are the header of the document.
+    } else if parent_steps.is_empty() && position == 0 {
+        // Keep the comments above the first key: they are the document's header.
         tree.line_start(slot.start)..tree.next_line(end)
     } else {
-        tree.owned_start(slot.start)..tree.next_line(end)
+        tree.attached_comments_start(slot.start)..tree.next_line(end)
     };
     Ok(vec![(range, String::new())])
 }

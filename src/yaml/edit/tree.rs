@@ -1,72 +1,72 @@
-//! The written form of a document: what stands where.
+//! The syntax tree of a document, with the byte range of every key and value.
 
 use std::ops::Range;
 
 use super::CannotEdit;
-use crate::yaml::event::{self, Event, Item};
+use crate::yaml::event::{self, Event, SpannedEvent};
 use crate::yaml::{Step, scalar};
 
-/// A value as it is written.
+/// A value as it appears in the source text.
 #[derive(Default)]
-pub(super) struct Part {
-    /// Its bytes without anchor and tag; a block collection covers its children.
+pub(super) struct SyntaxNode {
+    /// The byte range, excluding any anchor or tag. The range of a block collection spans its children.
     pub(super) range: Range<usize>,
-    /// Its key, if it stands in a mapping.
+    /// The key, if the parent is a mapping.
     pub(super) key: Option<Key>,
     /// The items of a list, or the values of a mapping.
-    pub(super) children: Vec<Part>,
+    pub(super) children: Vec<SyntaxNode>,
     pub(super) is_mapping: bool,
     pub(super) is_flow: bool,
-    /// Why nothing at or below it can be changed: a tag, an anchor or an alias.
-    obstacle: Option<CannotEdit>,
+    /// Why this node and its descendants cannot be edited: a tag, an anchor or an alias.
+    edit_error: Option<CannotEdit>,
 }
 
 pub(super) struct Key {
     pub(super) range: Range<usize>,
-    /// Absent for an alias, and for a key with a tag or an anchor.
+    /// `None` for an alias, and for a key with a tag or an anchor.
     name: Option<String>,
     pub(super) is_merge: bool,
 }
 
-pub(super) struct Tree<'a> {
+pub(super) struct SyntaxTree<'a> {
     pub(super) text: &'a str,
-    root: Part,
+    root: SyntaxNode,
 }
 
-/// The part at the end of a path.
-pub(super) struct Way<'a> {
-    pub(super) part: &'a Part,
-    /// The collection around it, and its position there.
-    pub(super) parent: Option<(&'a Part, usize)>,
-    /// Whether one of the collections above it is in brackets.
+/// The node that a path resolves to.
+pub(super) struct Target<'a> {
+    pub(super) node: &'a SyntaxNode,
+    /// The parent collection, and the node's index in it.
+    pub(super) parent: Option<(&'a SyntaxNode, usize)>,
+    /// Whether any ancestor is a flow collection.
     pub(super) is_in_flow: bool,
 }
 
-impl<'a> Tree<'a> {
+impl<'a> SyntaxTree<'a> {
     pub(super) fn read(text: &'a str) -> Result<Self, CannotEdit> {
-        let root = Part { range: text.len()..text.len(), ..Part::default() };
+        let root = SyntaxNode { range: text.len()..text.len(), ..SyntaxNode::default() };
         let mut builder = Builder { root, open: Vec::new() };
-        let sink = |item: Item<'_>| {
-            builder.take(&item);
+        let sink = |item: SpannedEvent<'_>| {
+            builder.handle_event(&item);
             Ok(())
         };
         event::read(text, 0..text.len(), sink).map_err(|_| CannotEdit::Unreadable)?;
         Ok(Self { text, root: builder.root })
     }
 
-    /// Follows a path; refuses where a value is not written plainly at the place.
-    pub(super) fn find(&self, steps: &[Step]) -> Result<Way<'_>, CannotEdit> {
-        let mut way = Way { part: self.root.checked()?, parent: None, is_in_flow: false };
+    /// Resolves a path. Fails at tags, anchors, aliases, merge keys and duplicate keys.
+    pub(super) fn find(&self, steps: &[Step]) -> Result<Target<'_>, CannotEdit> {
+        let mut target = Target { node: self.root.ensure_editable()?, parent: None, is_in_flow: false };
         for step in steps {
-            let position = way.part.position(step)?;
-            let part = way.part.child(position)?.checked()?;
-            way = Way { part, parent: Some((way.part, position)), is_in_flow: way.is_in_flow || way.part.is_flow };
+            let position = target.node.position(step)?;
+            let node = target.node.child(position)?.ensure_editable()?;
+            target = Target { node, parent: Some((target.node, position)), is_in_flow: target.is_in_flow || target.node.is_flow };
         }
-        Ok(way)
+        Ok(target)
     }
 }
 
-impl Part {
+impl SyntaxNode {
     pub(super) fn child(&self, position: usize) -> Result<&Self, CannotEdit> {
         self.children.get(position).ok_or(CannotEdit::NoSuchPlace)
     }
@@ -75,13 +75,13 @@ impl Part {
         self.children.iter().filter_map(|child| child.key.as_ref())
     }
 
-    /// Returns its first byte, or that of its key.
+    /// Returns the start offset of the key, or of the value if there is no key.
     pub(super) fn start(&self) -> usize {
         self.key.as_ref().map_or(self.range.start, |key| key.range.start)
     }
 
-    fn checked(&self) -> Result<&Self, CannotEdit> {
-        self.obstacle.map_or(Ok(self), Err)
+    fn ensure_editable(&self) -> Result<&Self, CannotEdit> {
+        self.edit_error.map_or(Ok(self), Err)
     }
 
     fn position(&self, step: &Step) -> Result<usize, CannotEdit> {
@@ -93,51 +93,51 @@ impl Part {
         if self.keys().any(|key| key.is_merge || key.name.is_none()) {
             return Err(CannotEdit::Merged);
         }
-        let mut same = self.keys().enumerate().filter(|(_, key)| key.name.as_ref() == Some(name));
-        let (position, _) = same.next().ok_or(CannotEdit::NoSuchPlace)?;
-        if same.next().is_some() { Err(CannotEdit::Duplicated) } else { Ok(position) }
+        let mut matches = self.keys().enumerate().filter(|(_, key)| key.name.as_ref() == Some(name));
+        let (position, _) = matches.next().ok_or(CannotEdit::NoSuchPlace)?;
+        if matches.next().is_some() { Err(CannotEdit::Duplicated) } else { Ok(position) }
     }
 }
 
 struct Builder {
-    root: Part,
-    /// The open collections, each with the key that waits for its value.
-    open: Vec<(Part, Option<Key>)>,
+    root: SyntaxNode,
+    /// The stack of open collections, each with its pending key.
+    open: Vec<(SyntaxNode, Option<Key>)>,
 }
 
 impl Builder {
-    fn take(&mut self, item: &Item<'_>) {
+    fn handle_event(&mut self, item: &SpannedEvent<'_>) {
         let is_aliased = item.anchor != 0 || matches!(item.event, Event::Alias(_));
-        let obstacle =
+        let edit_error =
             if item.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };
-        let part = Part { range: item.range.clone(), is_flow: item.is_flow, obstacle, ..Part::default() };
+        let node = SyntaxNode { range: item.range.clone(), is_flow: item.is_flow, edit_error, ..SyntaxNode::default() };
         match &item.event {
-            Event::Scalar { text, is_plain } => self.place(part, text, *is_plain),
-            Event::Alias(_) => self.place(part, "", true),
-            Event::SequenceStart => self.open.push((part, None)),
-            Event::MappingStart => self.open.push((Part { is_mapping: true, ..part }, None)),
+            Event::Scalar { text, is_plain } => self.attach(node, text, *is_plain),
+            Event::Alias(_) => self.attach(node, "", true),
+            Event::SequenceStart => self.open.push((node, None)),
+            Event::MappingStart => self.open.push((SyntaxNode { is_mapping: true, ..node }, None)),
             Event::End => {
-                let Some((mut part, _)) = self.open.pop() else { return };
-                let last = part.children.last().map_or(part.range.start, |last| last.range.end);
-                part.range.end = if part.is_flow { item.range.end } else { last };
-                self.place(part, "", true);
+                let Some((mut node, _)) = self.open.pop() else { return };
+                let last = node.children.last().map_or(node.range.start, |last| last.range.end);
+                node.range.end = if node.is_flow { item.range.end } else { last };
+                self.attach(node, "", true);
             }
         }
     }
 
-    /// Puts a finished part where it belongs. Its text counts only if it is a key.
-    fn place(&mut self, part: Part, text: &str, is_plain: bool) {
+    /// Attaches a completed node to its parent. `text` is used only if the node is a key.
+    fn attach(&mut self, node: SyntaxNode, text: &str, is_plain: bool) {
         match self.open.last_mut() {
             Some((parent, key @ None)) if parent.is_mapping => {
-                let name = match part.obstacle {
+                let name = match node.edit_error {
                     Some(_) => None,
                     None if is_plain => scalar::key_text(scalar::resolve_plain(text)).ok(),
                     None => Some(text.to_owned()),
                 };
-                *key = Some(Key { range: part.range, name, is_merge: text == "<<" });
+                *key = Some(Key { range: node.range, name, is_merge: text == "<<" });
             }
-            Some((parent, key)) => parent.children.push(Part { key: key.take(), ..part }),
-            None => self.root = part,
+            Some((parent, key)) => parent.children.push(SyntaxNode { key: key.take(), ..node }),
+            None => self.root = node,
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Why a text cannot be read, before it becomes a diagnostic.
+//! YAML parse errors, and their conversion to diagnostics.
 
 use std::ops::Range;
 
@@ -8,28 +8,28 @@ use super::slip;
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Sentence, code, say};
 
-/// One reason with its place, counted from the start of the whole text.
+/// A parse error, with its byte range in the full text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Fault {
+pub(super) struct ParseError {
     pub(super) range: Range<usize>,
     pub(super) message: Box<Sentence>,
     pub(super) help: &'static str,
-    /// For a key that stands twice, its first place.
+    /// For a duplicate key, the range of its first occurrence.
     first: Option<Range<usize>>,
 }
 
-impl Fault {
+impl ParseError {
     pub(super) fn new(range: Range<usize>, message: impl Into<Sentence>, help: &'static str) -> Self {
         Self { range, message: Box::new(message.into()), help, first: None }
     }
 
     pub(super) fn duplicate(key: &str, range: Range<usize>, first: Range<usize>) -> Self {
-        let fault = Self::new(range, say!("the key `{}` stands twice in one mapping", key), "keep one of the two");
-        Self { first: Some(first), ..fault }
+        let error = Self::new(range, say!("the key `{}` stands twice in one mapping", key), "keep one of the two");
+        Self { first: Some(first), ..error }
     }
 
-    /// Returns the fault of a part of the text that begins at `start`, counted from the start of the whole text.
-    pub(super) fn moved(self, start: usize) -> Self {
+    /// Shifts the range by `start`, converting offsets in a substring to offsets in the full text.
+    pub(super) fn offset_by(self, start: usize) -> Self {
         Self { range: start + self.range.start..start + self.range.end, ..self }
     }
 
@@ -43,15 +43,15 @@ impl Fault {
     }
 }
 
-/// Returns the fault behind an error of the parser in the part of `text` that begins at `base`.
-pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> Fault {
-    let part = text.get(base..).unwrap_or_default();
+/// Converts an error from the parser, whose input started at offset `base` of `text`.
+pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> ParseError {
+    let input = text.get(base..).unwrap_or_default();
     let marker = error.marker();
-    let offset = marker.byte_offset().unwrap_or_else(|| part.chars().take(marker.index()).map(char::len_utf8).sum());
+    let offset = marker.byte_offset().unwrap_or_else(|| input.chars().take(marker.index()).map(char::len_utf8).sum());
     let (message, help) = explain(error.kind());
-    let message = message.map_or_else(|| plain_words(error), str::to_owned);
-    let place = culprit(error.kind(), text, base.saturating_add(offset));
-    let is_about_keys = matches!(
+    let message = message.map_or_else(|| parser_message(error), str::to_owned);
+    let position = error_offset(error.kind(), text, base.saturating_add(offset));
+    let is_key_error = matches!(
         error.kind(),
         ErrorKind::MappingValueNotAllowed
             | ErrorKind::InvalidColonPlacement
@@ -61,39 +61,39 @@ pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> Fau
             | ErrorKind::ExpectedBlockSequenceEntry
     );
     let slip = match error.kind() {
-        ErrorKind::UnclosedQuotedScalar => slip::end_of_quote(text, place),
-        _ => slip::around(text, place, is_about_keys),
+        ErrorKind::UnclosedQuotedScalar => slip::find_typographic_quote(text, position),
+        _ => slip::find_near(text, position, is_key_error),
     };
-    slip.unwrap_or_else(|| Fault::new(character_at(text, place), message, help))
+    slip.unwrap_or_else(|| ParseError::new(character_at(text, position), message, help))
 }
 
-/// Returns the bytes of the character at an offset: empty at the end of the text, never outside of it.
+/// Returns the byte range of the character at `offset`. At or past the end of the text, the range is empty.
 pub(super) fn character_at(text: &str, offset: usize) -> Range<usize> {
     let start = text.floor_char_boundary(offset);
     let length = text.get(start..).and_then(|rest| rest.chars().next()).map_or(0, char::len_utf8);
     start..start + length
 }
 
-/// Returns the parser's own words without "while parsing a …,".
-fn plain_words(error: &ScanError) -> String {
+/// Returns the parser's message without its "while parsing a …," prefix.
+fn parser_message(error: &ScanError) -> String {
     let info = error.info();
-    let words =
+    let message =
         info.split_once(", ").filter(|(context, _)| context.starts_with("while ")).map_or(&*info, |pair| pair.1);
-    words.trim_end_matches('.').to_owned()
+    message.trim_end_matches('.').to_owned()
 }
 
-/// Returns the offset of the character that is wrong, where the parser says only near which one it is.
-fn culprit(kind: &ErrorKind, text: &str, near: usize) -> usize {
-    let (before, behind) = text.split_at_checked(near).unwrap_or((text, ""));
+/// Returns the offset of the offending character for errors that the parser locates only approximately.
+fn error_offset(kind: &ErrorKind, text: &str, approximate: usize) -> usize {
+    let (before, after) = text.split_at_checked(approximate).unwrap_or((text, ""));
     match kind {
-        ErrorKind::UnknownQuotedScalarEscape => near + unknown_escape(behind).unwrap_or(0),
-        _ if !is_about_tabs(kind) || behind.starts_with('\t') => near,
-        _ if before.ends_with('\t') => near - 1,
-        _ => near + behind.find('\t').unwrap_or(0),
+        ErrorKind::UnknownQuotedScalarEscape => approximate + unknown_escape(after).unwrap_or(0),
+        _ if !is_tab_error(kind) || after.starts_with('\t') => approximate,
+        _ if before.ends_with('\t') => approximate - 1,
+        _ => approximate + after.find('\t').unwrap_or(0),
     }
 }
 
-fn is_about_tabs(kind: &ErrorKind) -> bool {
+fn is_tab_error(kind: &ErrorKind) -> bool {
     matches!(
         kind,
         ErrorKind::TabInIndentation
@@ -106,7 +106,7 @@ fn is_about_tabs(kind: &ErrorKind) -> bool {
     )
 }
 
-/// Returns where the first escape stands that double-quoted texts do not have.
+/// Returns the offset of the first invalid escape sequence in a double-quoted scalar.
 fn unknown_escape(text: &str) -> Option<usize> {
     let mut bytes = text.bytes().enumerate();
     while let Some((offset, byte)) = bytes.next() {
@@ -121,7 +121,7 @@ fn unknown_escape(text: &str) -> Option<usize> {
 
 fn explain(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
     match kind {
-        _ if is_about_tabs(kind) => (Some("a tab stands where YAML takes only spaces"), "replace the tab by spaces"),
+        _ if is_tab_error(kind) => (Some("a tab stands where YAML takes only spaces"), "replace the tab by spaces"),
         ErrorKind::UnclosedQuotedScalar => (Some("the quoted text does not end"), "close the quote"),
         ErrorKind::UnknownQuotedScalarEscape => (
             Some("the double-quoted text holds an escape that YAML does not know"),

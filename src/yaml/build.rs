@@ -1,8 +1,8 @@
-//! Trees that `rmq` makes itself.
+//! Constructors for generated mappings and lists.
 
 use super::{Entry, Mapping, Node, Value};
 
-/// Returns a mapping of the given names, in order; names without a value are left out.
+/// Builds a mapping from key-value pairs, in order, omitting null values.
 pub fn mapping<K: Into<String>>(entries: impl IntoIterator<Item = (K, Value)>) -> Value {
     let entries = entries.into_iter();
     let mut mapping = Mapping::with_capacity(entries.size_hint().0);
@@ -12,7 +12,7 @@ pub fn mapping<K: Into<String>>(entries: impl IntoIterator<Item = (K, Value)>) -
     mapping.into()
 }
 
-/// Returns a list.
+/// Builds a list.
 pub fn list(items: impl IntoIterator<Item = Value>) -> Value {
     items.into_iter().map(Node::generated).collect::<Vec<_>>().into()
 }

@@ -1,26 +1,26 @@
-//! The mapping that is being read: keys, merges, duplicates.
+//! Builds a mapping during parsing, handling merge keys and duplicate keys.
 //!
-//! A merge is applied where it stands: it overrides the keys before it and is overridden by those after it. YAML says
-//! otherwise; Kubernetes does so.
+//! A merge key overrides the keys before it and is overridden by the keys after it. This matches Kubernetes, not the
+//! YAML specification.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::fault::Fault;
+use super::error::ParseError;
 use super::parse::Duplicates;
 use super::{Entry, Mapping, Node, Value, scalar};
 use crate::diagnostic::source::{Location, SourceId, Span};
 
-const NO_MAPPING: &str = "a merge key `<<` takes a mapping or a list of mappings";
+const INVALID_MERGE: &str = "a merge key `<<` takes a mapping or a list of mappings";
 
-pub(super) struct Pairs {
+pub(super) struct MappingBuilder {
     source: SourceId,
     duplicates: Duplicates,
-    /// False when the values are only checked, not kept.
-    is_kept: bool,
+    /// False if the values are validated but not stored.
+    stores_values: bool,
     mapping: Mapping,
     key: Option<Key>,
-    /// The names that came from a merge and were not written here since.
+    /// The keys that came from a merge and have not been set explicitly since.
     merged: BTreeSet<String>,
 }
 
@@ -29,17 +29,17 @@ enum Key {
     Merge,
 }
 
-impl Pairs {
-    pub(super) fn new(source: SourceId, duplicates: Duplicates, is_kept: bool) -> Self {
-        Self { source, duplicates, is_kept, mapping: Mapping::new(), key: None, merged: BTreeSet::new() }
+impl MappingBuilder {
+    pub(super) fn new(source: SourceId, duplicates: Duplicates, stores_values: bool) -> Self {
+        Self { source, duplicates, stores_values, mapping: Mapping::new(), key: None, merged: BTreeSet::new() }
     }
 
     pub(super) fn expects_key(&self) -> bool {
         self.key.is_none()
     }
 
-    /// Returns the key whose value is next.
-    pub(super) fn name(&self) -> Option<&str> {
+    /// Returns the pending key, whose value comes next.
+    pub(super) fn pending_key(&self) -> Option<&str> {
         match &self.key {
             Some(Key::Name(name, _)) => Some(name),
             _ => None,
@@ -58,10 +58,10 @@ impl Pairs {
         self.mapping
     }
 
-    /// Takes the next node: a key, or the value of the key before it.
-    pub(super) fn take(&mut self, node: Node, range: Range<usize>) -> Result<(), Fault> {
+    /// Adds the next node, which is either a key or the value of the pending key.
+    pub(super) fn push(&mut self, node: Node, range: Range<usize>) -> Result<(), ParseError> {
         match self.key.take() {
-            None => self.take_key(node.value, range),
+            None => self.push_key(node.value, range),
             Some(Key::Name(name, key_range)) => {
                 self.insert(name, key_range, node);
                 Ok(())
@@ -70,27 +70,27 @@ impl Pairs {
         }
     }
 
-    fn take_key(&mut self, value: Value, range: Range<usize>) -> Result<(), Fault> {
+    fn push_key(&mut self, value: Value, range: Range<usize>) -> Result<(), ParseError> {
         let name = scalar::key_text(value).map_err(|message| {
-            Fault::new(range.clone(), message, "write the key as text; render a template before it is read")
+            ParseError::new(range.clone(), message, "write the key as text; render a template before it is read")
         })?;
         if self.duplicates == Duplicates::Refuse
-            && let Some(first) = self.written(&name)
+            && let Some(first) = self.explicit_entry(&name)
         {
             let first = first.key_location.map_or(range.clone(), |location| location.span.range());
-            return Err(Fault::duplicate(&name, range, first));
+            return Err(ParseError::duplicate(&name, range, first));
         }
         self.key = Some(Key::Name(name, range));
         Ok(())
     }
 
-    /// Returns the entry that stands here already under this name, unless a merge brought it.
-    fn written(&self, name: &str) -> Option<&Entry> {
+    /// Returns the existing entry for `name`, unless it came from a merge.
+    fn explicit_entry(&self, name: &str) -> Option<&Entry> {
         if self.merged.contains(name) { None } else { self.mapping.get(name) }
     }
 
     fn insert(&mut self, name: String, range: Range<usize>, value: Node) {
-        if !self.is_kept {
+        if !self.stores_values {
             return;
         }
         self.merged.remove(&name);
@@ -98,11 +98,11 @@ impl Pairs {
         self.mapping.insert(Entry { key: name, key_location, value });
     }
 
-    fn merge(&mut self, node: Node, range: &Range<usize>) -> Result<(), Fault> {
+    fn merge(&mut self, node: Node, range: &Range<usize>) -> Result<(), ParseError> {
         let sources = if let Value::Sequence(items) = node.value { items } else { vec![node] };
         for source in sources.into_iter().rev() {
             let Value::Mapping(mapping) = source.value else { return Err(not_a_mapping(range)) };
-            if self.is_kept {
+            if self.stores_values {
                 for entry in mapping {
                     self.merged.insert(entry.key.clone());
                     self.mapping.insert(entry);
@@ -113,6 +113,6 @@ impl Pairs {
     }
 }
 
-pub(super) fn not_a_mapping(range: &Range<usize>) -> Fault {
-    Fault::new(range.clone(), NO_MAPPING, "put `<<` in quotes if it is an ordinary key")
+pub(super) fn not_a_mapping(range: &Range<usize>) -> ParseError {
+    ParseError::new(range.clone(), INVALID_MERGE, "put `<<` in quotes if it is an ordinary key")
 }
