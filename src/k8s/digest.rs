@@ -1,8 +1,8 @@
-//! Hashes of content, for names and annotations that must change with it.
+//! Content hashes, for names and annotations that must change when the content does.
 
 use sha2::{Digest, Sha256};
 
-/// Returns the first half of the SHA-256 of these bytes, in hexadecimal digits.
+/// Returns the first 32 hexadecimal digits of the SHA-256 hash.
 pub fn hex(bytes: &[u8]) -> String {
     let mut digits = sha256(bytes);
     digits.truncate(32);

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A range of ports, both ends included.
+/// An inclusive range of ports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct PortRange {
@@ -13,7 +13,7 @@ pub struct PortRange {
 }
 
 impl PortRange {
-    /// Returns the range that `A-B` stands for, if A is a port and not above B.
+    /// Parses `A-B`, where both are ports and A is not greater than B.
     pub fn parse(text: &str) -> Option<Self> {
         let (first, last) = text.split_once('-')?;
         let port = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?;
@@ -21,7 +21,7 @@ impl PortRange {
         (range.first > 0 && range.first <= range.last).then_some(range)
     }
 
-    /// Returns true when the port lies in the range.
+    /// Returns true if the port is in the range.
     pub fn contains(self, port: u16) -> bool {
         (self.first..=self.last).contains(&port)
     }

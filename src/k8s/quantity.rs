@@ -7,9 +7,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// An amount of something, kept as it was written.
+/// A Kubernetes quantity that keeps its original spelling.
 ///
-/// **Invariant:** the text is a quantity that Kubernetes reads.
+/// **Invariant:** the text is a valid, non-negative quantity.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Quantity {
@@ -18,15 +18,15 @@ pub struct Quantity {
 }
 
 impl Quantity {
-    /// Returns the quantity, or nothing when the text is none or is negative.
+    /// Parses a quantity. Returns `None` if the text is invalid or negative.
     ///
-    /// Amounts are rounded up to a thousandth, as Kubernetes does for what it stores.
+    /// The amount is rounded up to milli-units, as Kubernetes does when it stores a quantity.
     pub fn parse(text: &str) -> Option<Self> {
-        let milli = milli(text)?;
+        let milli = parse_milli(text)?;
         Some(Self { text: text.to_owned(), milli })
     }
 
-    /// Returns the text.
+    /// Returns the quantity as it was written.
     pub fn as_str(&self) -> &str {
         &self.text
     }
@@ -36,7 +36,7 @@ impl Quantity {
         u64::try_from(self.milli.div_ceil(1000)).unwrap_or(u64::MAX)
     }
 
-    /// Returns the amount in thousandths, rounded up.
+    /// Returns the amount in milli-units, rounded up.
     pub fn milli(&self) -> u64 {
         u64::try_from(self.milli).unwrap_or(u64::MAX)
     }
@@ -62,23 +62,23 @@ impl TryFrom<String> for Quantity {
     }
 }
 
-/// The amount in thousandths; amounts too large to matter are cut.
-fn milli(text: &str) -> Option<u128> {
+/// Parses a quantity into milli-units, saturating on overflow.
+fn parse_milli(text: &str) -> Option<u128> {
     let unsigned = text.strip_prefix('+').unwrap_or(text);
     let number_end = unsigned.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(unsigned.len());
     let (number, suffix) = unsigned.split_at_checked(number_end)?;
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-    let no_digit = whole.is_empty() && fraction.is_empty();
+    let (integer, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let no_digit = integer.is_empty() && fraction.is_empty();
     if no_digit || fraction.contains('.') || text.len() > 64 {
         return None;
     }
     let (binary, exponent) = scale(suffix)?;
-    let digits: u128 = format!("{whole}{fraction}").parse().ok()?;
+    let digits: u128 = format!("{integer}{fraction}").parse().ok()?;
     let decimals = i32::try_from(fraction.len()).ok()?;
     Some(shift(digits.saturating_mul(binary), exponent - decimals + 3))
 }
 
-/// A suffix as a binary factor and a power of ten.
+/// Converts a suffix to a binary factor and a power of ten.
 fn scale(suffix: &str) -> Option<(u128, i32)> {
     let binary = |power: u32| Some((1_u128 << (10 * power), 0));
     match suffix {
@@ -103,7 +103,7 @@ fn power_of_ten(suffix: &str) -> Option<i32> {
     (-99..=99).contains(&power).then_some(power)
 }
 
-/// `digits` times ten to the `power`, rounded up.
+/// Multiplies `digits` by ten to the `power`, rounding up.
 fn shift(digits: u128, power: i32) -> u128 {
     match 10_u128.checked_pow(power.unsigned_abs()) {
         Some(factor) if power >= 0 => digits.saturating_mul(factor),
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_in_thousandths() {
+    fn quantities_parse_to_milli_units() {
         for (text, want) in [
             ("500m", Some(500)),
             ("2Gi", Some(2_147_483_648_000)),
@@ -151,12 +151,12 @@ mod tests {
             ("1e1e1", None),
             ("０", None),
         ] {
-            assert_eq!(milli(text), want, "{text}");
+            assert_eq!(parse_milli(text), want, "{text}");
         }
     }
 
     #[test]
-    fn extremes_are_cut() {
+    fn extreme_values_saturate() {
         assert_eq!(Quantity::parse("9e99").map(|q| q.units()), Some(u64::MAX));
         assert_eq!(Quantity::parse("1e-99").map(|q| q.milli()), Some(1));
     }

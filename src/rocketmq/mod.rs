@@ -1,9 +1,9 @@
-//! What RocketMQ itself is: versions, configuration keys and ports, as facts without any decision of `rmq`.
+//! Facts about RocketMQ: versions, config keys and ports. This module makes no decisions for `rmq`.
 //!
-//! Everything above asks here; nothing here knows Kubernetes, values or manifests.
+//! Other modules get their knowledge of RocketMQ from here. It does not depend on Kubernetes, values or manifests.
 //!
-//! **Invariant:** every fact stands beside its source: a path in the RocketMQ source tree with a version, an issue, or
-//! a run of the real program.
+//! **Invariant:** every fact cites its source: a path and version in the RocketMQ source tree, an upstream issue, or a
+//! test against the real program.
 
 mod failover;
 mod image;

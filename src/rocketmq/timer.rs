@@ -15,7 +15,7 @@ pub(crate) struct Timer {
 }
 
 impl Timer {
-    /// Reads the keys with `number`. A key without a number has RocketMQ's default.
+    /// Reads the settings with the lookup function `number`, using RocketMQ's default where it returns `None`.
     pub(crate) fn new(number: impl Fn(&str) -> Option<u32>) -> Self {
         Self {
             slots: number("timerRollWindowSlot").unwrap_or(172_800),
@@ -24,7 +24,8 @@ impl Timer {
         }
     }
 
-    /// Returns true if the roll window is shorter than the retention. RocketMQ treats fewer than two slots as the maximum.
+    /// Returns true if the roll window is shorter than the retention. RocketMQ treats fewer than two slots as the
+    /// maximum.
     pub(crate) fn rolls_in_time(self) -> bool {
         self.slots >= 2 && u64::from(self.slots) * u64::from(self.slot_ms) < self.retention_ms()
     }

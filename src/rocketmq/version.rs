@@ -1,29 +1,29 @@
 //! RocketMQ versions and what differs between them.
 //!
-//! **Invariant:** a function here is a pure fact about a version; what `rmq` makes of it is decided elsewhere.
+//! **Invariant:** these functions only state facts about a version. Other modules decide how `rmq` acts on them.
 
 use std::fmt;
 
 /// A released version of RocketMQ: `4.9.7`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// The first number.
+    /// The major version.
     pub major: u16,
-    /// The second number.
+    /// The minor version.
     pub minor: u16,
-    /// The third number.
+    /// The patch version.
     pub patch: u16,
 }
 
 impl Version {
-    /// Returns the version of these numbers.
+    /// Creates a version.
     pub const fn new(major: u16, minor: u16, patch: u16) -> Self {
         Self { major, minor, patch }
     }
 
-    /// Reads three plain numbers with dots between them; anything else, `5.3.4-SNAPSHOT` too, is no released version.
+    /// Parses `MAJOR.MINOR.PATCH`. Anything else, including `5.3.4-SNAPSHOT`, is not a released version.
     pub fn parse(text: &str) -> Option<Self> {
-        let mut numbers = text.split('.').map(number);
+        let mut numbers = text.split('.').map(parse_component);
         let version = Self::new(numbers.next()??, numbers.next()??, numbers.next()??);
         numbers.next().is_none().then_some(version)
     }
@@ -33,9 +33,10 @@ impl Version {
         self.major >= 5
     }
 
-    /// Returns true when `needWaitForService` works: a name server refuses clients only for a while after its start.
+    /// Returns true if `needWaitForService` works, so a name server rejects clients only for a while after it starts.
     ///
-    /// apache/rocketmq#9182: with `needWaitForService`, 5.1.0 to 5.3.1 refuse everybody again after the first answer.
+    /// apache/rocketmq#9182: with `needWaitForService`, 5.1.0 to 5.3.1 reject all clients again after the first
+    /// response.
     pub(crate) fn ends_wait_for_name_servers(self) -> bool {
         !(Self::new(5, 1, 0)..=Self::new(5, 3, 1)).contains(&self)
     }
@@ -52,14 +53,14 @@ impl Version {
         self >= Self::new(5, 1, 4)
     }
 
-    /// Returns true when a broker starts under controllers.
+    /// Returns true if a broker can start in controller mode.
     ///
-    /// apache/rocketmq#6926: 5.1.2 uses what it has not made yet; mended in 5.1.3.
+    /// apache/rocketmq#6926: 5.1.2 uses an object before initializing it. Fixed in 5.1.3.
     pub fn starts_under_controllers(self) -> bool {
         self.is_v5() && self != Self::new(5, 1, 2)
     }
 
-    /// Returns the dashboard that fits: 1.0.0 speaks to 4.9.x, 2.1.0 to 5.x.
+    /// Returns the compatible RocketMQ Dashboard release: 1.0.0 for 4.9.x, 2.1.0 for 5.x.
     pub fn dashboard(self) -> Dashboard {
         let (version, port) = if self.is_v5() { (Self::new(2, 1, 0), 8082) } else { (Self::new(1, 0, 0), 8080) };
         Dashboard { version, port }
@@ -71,7 +72,7 @@ impl Version {
     }
 }
 
-/// Declares facts about versions, each with the range of the versions of which it is true.
+/// Defines predicates on `Version`, each with the range of versions for which it is true.
 macro_rules! facts {
     ($($(#[doc = $doc:literal])+ $fact:ident: $versions:expr;)+) => {
         impl Version {$(
@@ -84,23 +85,23 @@ macro_rules! facts {
 }
 
 facts! {
-    /// Returns true when brokers and proxies serve Prometheus metrics by themselves.
+    /// Returns true if brokers and proxies have a built-in Prometheus endpoint.
     ///
     /// 5.1.0: `common/.../BrokerConfig.java` gains `metricsExporterType`; before it, rocketmq-exporter is needed.
     has_builtin_metrics: (5, 1, 0)..;
 
-    /// Returns true when the names of these metrics tell their unit, as in `rocketmq_rpc_latency_milliseconds`.
+    /// Returns true if built-in metric names have a unit suffix, as in `rocketmq_rpc_latency_milliseconds`.
     ///
     /// 5.1.4: `opentelemetry-exporter-prometheus` 1.29. Scraped: 5.1.0 and 5.1.1 have `rocketmq_rpc_latency`.
     names_units_in_metrics: (5, 1, 4)..;
 
-    /// Returns true when a replica under controllers copies although it is known by a long address, as Pods are.
+    /// Returns true if replication in controller mode works with long broker addresses, such as Pod DNS names.
     ///
-    /// Before 5.1.1, `store/.../autoswitch/AutoSwitchHAClient.java` tells the master its address in 50 bytes, and ends with a
-    /// `BufferOverflowException` when it has more. Run: 5.0.0 and 5.1.0 never copy, 5.1.1 and 5.1.4 do.
+    /// Before 5.1.1, `store/.../autoswitch/AutoSwitchHAClient.java` sends its address in a 50-byte field, and fails
+    /// with a `BufferOverflowException` if it is longer. Tested: 5.0.0 and 5.1.0 never replicate, 5.1.1 and 5.1.4 do.
     copies_under_long_names: (5, 1, 1)..;
 
-    /// Returns true when controllers serve metrics by themselves: their class gains `metricsExporterType` after 5.1.4.
+    /// Returns true if controllers have built-in metrics. `ControllerConfig` gains `metricsExporterType` after 5.1.4.
     has_controller_metrics: (5, 2, 0)..;
 
     /// Returns true when a `DLedger` broker loses acknowledged messages after an unclean restart.
@@ -110,38 +111,38 @@ facts! {
     /// Measured on 5.3.3 and 5.5.0; 4.9.7 and 5.1.4 lost nothing.
     dledger_loses_messages: (5, 2, 0)..;
 
-    /// Returns true when a replica deletes all topics and consumer groups at each copy of them, and adds them again.
+    /// Returns true if a replica deletes and re-adds all topics and consumer groups whenever it syncs them.
     ///
-    /// apache/rocketmq#9984: 5.3.2, 5.3.3 and 5.4.0; mended in 5.5.0. 5.3.4 lies between them.
+    /// apache/rocketmq#9984: affects 5.3.2, 5.3.3 and 5.4.0, and so presumably 5.3.4. Fixed in 5.5.0.
     replicas_lose_topics: (5, 3, 2)..=(5, 4, 0);
 
-    /// Returns true when replicas do not learn where consumers stand, so that these begin anew after a failover.
+    /// Returns true if consumer offsets are not replicated, so consumers start over after a failover.
     ///
-    /// apache/rocketmq#10284: 5.5.0 writes the positions in a form that it cannot read; mended in 5.5.1.
+    /// apache/rocketmq#10284: 5.5.0 serializes the offsets in a format that it cannot parse. Fixed in 5.5.1.
     replicas_miss_positions: (5, 5, 0)..=(5, 5, 0);
 
-    /// Returns true when an idle broker still uses much CPU.
+    /// Returns true if an idle broker has high CPU usage.
     ///
-    /// `store/.../TimerWheel.java` compares 39 MB every `timerFlushIntervalMs`, and syncs files. After a start
-    /// `broker/.../TransactionMetricsFlushService.java` asks without a pause whether `transactionMetricFlushInterval` has
-    /// passed; 5.4.0 made that 10 s.
+    /// `store/.../TimerWheel.java` compares 39 MB and syncs files every `timerFlushIntervalMs`. After startup,
+    /// `broker/.../TransactionMetricsFlushService.java` busy-waits until `transactionMetricFlushInterval` has passed,
+    /// which 5.4.0 set to 10 s.
     is_busy_without_work: (5, 4, 0)..;
 
-    /// Returns true when the broker takes `haListenPort` from its file; older ones overwrite it with listenPort + 1.
+    /// Returns true if the broker honours a configured `haListenPort`. Older versions overwrite it with listenPort + 1.
     ///
     /// 5.1.1: `broker/.../BrokerStartup.java` derives it only when it is not above 0.
     reads_ha_listen_port: (5, 1, 1)..;
 
-    /// Returns true when `aclEnable` makes a broker read its accounts from `plain_acl.yml`; later ones take the key and do
-    /// nothing with it.
+    /// Returns true if `aclEnable` makes a broker read ACL users from `plain_acl.yml`. Later versions accept the key
+    /// but ignore it.
     reads_acl_file: ..(5, 3, 3);
 
-    /// Returns true when the reader of config files trims text values; numbers and booleans are never trimmed.
+    /// Returns true if string values in config files are trimmed. Numbers and booleans are never trimmed.
     ///
     /// 5.2.0: `common/.../MixAll.java`, `properties2Object`.
     trims_text_values: (5, 2, 0)..;
 
-    /// Returns true when messages lie below `storePathRootDir` by default; before, only the home of the user counted.
+    /// Returns true if the commit log defaults to a path under `storePathRootDir`, not under the user's home directory.
     ///
     /// 4.9.4: `store/.../config/MessageStoreConfig.java` (apache/rocketmq#4057).
     keeps_messages_below_root: (4, 9, 4)..;
@@ -158,18 +159,18 @@ impl fmt::Display for Version {
     }
 }
 
-/// A release of rocketmq-dashboard.
+/// A release of RocketMQ Dashboard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dashboard {
-    /// Its own version, which is also the tag of its image.
+    /// The Dashboard version, which is also its image tag.
     pub version: Version,
     /// `server.port` in its application.yml.
     pub port: u16,
 }
 
-fn number(text: &str) -> Option<u16> {
-    let is_plain = text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
-    is_plain.then(|| text.parse().ok()).flatten()
+fn parse_component(text: &str) -> Option<u16> {
+    let is_canonical = text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
+    is_canonical.then(|| text.parse().ok()).flatten()
 }
 
 #[cfg(test)]
@@ -177,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parse_takes_three_plain_numbers_only() {
+    fn parse_accepts_only_three_decimal_numbers() {
         for (text, want) in [("4.9.7", Some(Version::new(4, 9, 7))), ("5.10.0", Some(Version::new(5, 10, 0)))] {
             assert_eq!(Version::parse(text), want, "{text}");
             assert_eq!(want.map(|version| version.to_string()).as_deref(), Some(text));

@@ -1,15 +1,16 @@
-//! Whether the caller has closed a standard stream, as `rmq render >&-` does.
+//! Detects whether the caller closed a standard stream, as in `rmq render >&-`.
 //!
-//! Before `main`, the runtime of Rust puts `/dev/null` into the place of a closed stream, and nobody can tell it from
-//! one that the caller gave. So Linux is asked earlier. Elsewhere it stays unknown, and what is written is lost.
+//! Before `main`, the Rust runtime reopens closed streams as `/dev/null`, which is indistinguishable from a
+//! redirection. On Linux, the check therefore runs before the runtime starts. On other native targets, the output is
+//! silently lost.
 
-/// A standard stream, by its number.
+/// A standard stream. The discriminant is its file descriptor.
 #[derive(Clone, Copy)]
 #[repr(u8)]
 pub enum Stream {
-    /// What is read.
+    /// Standard input.
     Stdin,
-    /// What is written.
+    /// Standard output.
     Stdout,
 }
 
@@ -23,20 +24,20 @@ mod linux {
 
     static CLOSED: [AtomicBool; 2] = [AtomicBool::new(false), AtomicBool::new(false)];
 
-    // SAFETY: the section holds functions of this type, which run before `main`; this one asks for names of files.
+    // SAFETY: `.init_array` holds functions of this type, which run before `main`. This one only reads file metadata.
     #[expect(unsafe_code, reason = "there is no other way to run before the runtime")]
     #[used]
     #[unsafe(link_section = ".init_array")]
-    static LOOK: extern "C" fn() = look;
+    static DETECT_CLOSED: extern "C" fn() = detect_closed;
 
-    extern "C" fn look() {
+    extern "C" fn detect_closed() {
         for (closed, name) in CLOSED.iter().zip(["/proc/self/fd/0", "/proc/self/fd/1"]) {
             let is_missing = symlink_metadata(name).is_err_and(|error| error.kind() == ErrorKind::NotFound);
             closed.store(is_missing && symlink_metadata("/proc/self/fd").is_ok(), Ordering::Relaxed);
         }
     }
 
-    /// Returns true when the stream was closed before the program began.
+    /// Returns true if the stream was closed when the program started.
     pub fn is_closed(stream: Stream) -> bool {
         CLOSED.get(stream as usize).is_some_and(|closed| closed.load(Ordering::Relaxed))
     }
@@ -45,15 +46,15 @@ mod linux {
 #[cfg(target_os = "linux")]
 pub use linux::is_closed;
 
-/// Returns true when the host has nothing under the descriptor of a stream.
+/// Returns true if the stream's file descriptor is not open in the WASI host.
 #[cfg(target_os = "wasi")]
 #[expect(unsafe_code, reason = "every call of WASI is unsafe")]
 pub fn is_closed(stream: Stream) -> bool {
-    // SAFETY: the call takes no pointer of ours, and any number for a descriptor.
+    // SAFETY: the call takes no pointers from this code, and accepts any number as a file descriptor.
     unsafe { wasi::fd_fdstat_get(stream as wasi::Fd) }.is_err_and(|error| error == wasi::ERRNO_BADF)
 }
 
-/// Returns false: nobody can tell.
+/// Returns false, because a closed stream cannot be detected on this platform.
 #[cfg(not(any(target_os = "linux", target_os = "wasi")))]
 pub fn is_closed(_: Stream) -> bool {
     false

@@ -1,4 +1,6 @@
-//! What the program and the sandbox around it must do alike with the machine: the launcher takes it from here.
+//! Operating system helpers that `rmq` shares with the launcher, which runs it in a sandbox.
 
+pub mod atomic_write;
 pub mod closed;
-pub mod place;
+
+pub use atomic_write as place;

@@ -1,176 +1,176 @@
-//! Values that are one of a few words.
+//! The enums for fields that accept one of a fixed set of strings.
 
 use crate::macros::words;
 
 words! {
-    /// How the members of a broker group stay equal.
+    /// The replication mode of the broker groups.
     Mode {
-        /// Controllers elect the master of each group among its copies.
+        /// Controllers elect the master of each group from its replicas.
         Controller = "controller",
-        /// One member is the master for ever, the others copy from it.
+        /// Each group has a fixed master, and the other brokers replicate from it. There is no automatic failover.
         Replicated = "replicated",
-        /// No copies: each group is one broker.
+        /// No replication: each group is a single broker.
         Standalone = "standalone",
-        /// Raft commit log: a new leader is elected without help.
+        /// DLedger: the commit log is replicated with Raft, and each group elects its own leader.
         Dledger = "dledger",
     }
-    /// When a producer is told that its message is stored.
+    /// When a message is acknowledged to its producer.
     Acknowledge {
-        /// Never before a second broker has it.
+        /// Only after a second broker has stored it.
         TwoCopies = "twoCopies",
-        /// Also while one broker is alone.
+        /// Even while only one broker of the group is available.
         OneCopy = "oneCopy",
     }
     /// Where controllers run.
     Placement {
-        /// In Pods of their own.
+        /// In dedicated Pods.
         Own = "own",
-        /// Inside the name servers.
+        /// Embedded in the name servers.
         NameServers = "namesrv",
     }
     /// When the kubelet pulls an image.
     PullPolicy {
-        /// At every start.
+        /// Every time the container starts.
         Always = "Always",
-        /// When the node does not have it.
+        /// Only if the image is not on the node.
         IfNotPresent = "IfNotPresent",
-        /// Not at all.
+        /// Never.
         Never = "Never",
     }
-    /// What a broker's store is made of.
+    /// The type of volume that holds a broker's message store.
     PersistenceType {
-        /// A claim per Pod, provisioned by a storage class.
+        /// A PVC per Pod, provisioned by a `StorageClass`.
         Claim = "claim",
         /// A local volume per Pod, pinned to a node.
         Local = "local",
-        /// A folder of the node on which the Pod happens to run.
+        /// A `hostPath` directory on whichever node runs the Pod.
         HostPath = "hostPath",
-        /// Nothing that outlives the Pod.
+        /// An `emptyDir` volume, which is deleted with the Pod.
         EmptyDir = "emptyDir",
     }
-    /// Whether members of one group may share a node.
+    /// The Pod anti-affinity between the replicas of a group.
     AntiAffinity {
-        /// Never.
+        /// Replicas never share a node.
         Required = "required",
-        /// Only when there is no other way.
+        /// Replicas share a node only if they cannot be scheduled otherwise.
         Preferred = "preferred",
-        /// As the scheduler likes.
+        /// No anti-affinity.
         None = "none",
     }
     /// What happens to running brokers when their config changes.
     OnConfigChange {
-        /// They are restarted one after another.
+        /// A rolling restart applies the change.
         Restart = "restart",
-        /// Nothing, until someone restarts them.
+        /// The change takes effect when the user restarts the brokers.
         Manual = "manual",
     }
-    /// What messages of a topic are. Clients that speak gRPC send no others to it.
+    /// The message type of a topic. gRPC clients can send only messages of that type to it.
     MessageType {
-        /// They come in any order.
+        /// Unordered messages.
         Normal = "normal",
-        /// Those of one message group come in their order.
+        /// Messages that are delivered in order within a message group.
         Fifo = "fifo",
-        /// They come at a time that the sender gives.
+        /// Messages that are delivered at a time set by the producer.
         Delay = "delay",
-        /// They come when a transaction of the sender has succeeded.
+        /// Messages that are delivered after the producer commits its transaction.
         Transaction = "transaction",
     }
-    /// What an account may do with a topic or a group.
+    /// The permission of an ACL user on a topic or consumer group.
     Permission {
-        /// Send.
+        /// Produce.
         Publish = "pub",
-        /// Receive.
+        /// Consume.
         Subscribe = "sub",
-        /// Both.
+        /// Produce and consume.
         Both = "pubSub",
     }
-    /// What clients may do with a topic.
+    /// The permission of a topic, which applies to all clients.
     TopicAccess {
-        /// Both for a new topic; an existing topic stays as it is.
+        /// A new topic is readable and writable; an existing topic keeps its permission.
         Unchanged = "",
-        /// Send: what is sent waits until somebody may receive it.
+        /// Write-only: messages accumulate until the topic becomes readable.
         Publish = "pub",
-        /// Receive what is there.
+        /// Read-only.
         Subscribe = "sub",
-        /// Both.
+        /// Readable and writable.
         Both = "pubSub",
     }
-    /// Who speaks TLS.
+    /// Which connections use TLS.
     Encryption {
-        /// Clients that want to.
+        /// Clients may use TLS.
         Offered = "offered",
-        /// Those, and the parts of the cluster among themselves.
+        /// Clients may use TLS, and the cluster's components use it with each other.
         Preferred = "preferred",
-        /// Everybody.
+        /// All connections must use TLS.
         Required = "required",
     }
-    /// Where cert-manager looks for an issuer.
+    /// The kind of a cert-manager issuer.
     IssuerKind {
-        /// It is for all namespaces.
+        /// A cluster-scoped issuer.
         ClusterIssuer = "ClusterIssuer",
-        /// It is in the namespace of the certificate.
+        /// An issuer in the namespace of the certificate.
         Issuer = "Issuer",
     }
-    /// The type of a Service that people or clients open.
+    /// The type of a Service that users or clients connect to.
     ServiceType {
         /// Reachable inside the Kubernetes cluster.
         ClusterIp = "ClusterIP",
         /// Reachable at a port of every node.
         NodePort = "NodePort",
-        /// Reachable at an address that a load balancer has.
+        /// Reachable at the address of a load balancer.
         LoadBalancer = "LoadBalancer",
     }
-    /// Which nodes pass a connection from outside on.
+    /// The `externalTrafficPolicy` of a Service: which nodes accept external connections.
     TrafficPolicy {
-        /// All of them.
+        /// Every node.
         Cluster = "Cluster",
-        /// Those on which a Pod runs that takes it.
+        /// Only nodes that run one of the Service's Pods.
         Local = "Local",
     }
-    /// How clients outside the Kubernetes cluster come in.
+    /// How the cluster is exposed to clients outside Kubernetes.
     Exposure {
-        /// Not at all.
+        /// Not exposed.
         Inside = "none",
-        /// At a port of the nodes.
+        /// Through `NodePort` Services.
         NodePort = "nodePort",
-        /// At a load balancer for each broker.
+        /// Through a `LoadBalancer` Service for each broker.
         LoadBalancer = "loadBalancer",
-        /// At the nodes, in whose network the brokers themselves are.
+        /// Through the host network of the brokers' nodes.
         HostNetwork = "hostNetwork",
     }
-    /// What a broker tells clients to connect to.
+    /// The address that a broker advertises to clients.
     Advertise {
-        /// What fits `external.type`.
+        /// The default for `external.type`.
         ByType = "",
-        /// The Pod's name in the Kubernetes cluster.
+        /// The Pod's cluster-internal DNS name.
         Service = "service",
-        /// The address of the broker's node.
+        /// The address of the broker's node or load balancer.
         Address = "address",
-        /// The Pod's name, or that name in `external.domain`.
+        /// The Pod's name, qualified with `external.domain` if that is set.
         Name = "name",
     }
-    /// How the cluster DNS is made to answer the names of a cluster.
+    /// How CoreDNS is configured to resolve the advertised broker names.
     DnsStrategy {
-        /// What the command takes by itself.
+        /// `rmq coredns` chooses the strategy.
         ByCommand = "",
-        /// By lines of addresses in the server block that answers everything else.
+        /// With `hosts` entries in the default server block.
         Hosts = "hosts",
-        /// By a server block of their own.
+        /// With a dedicated server block.
         Zone = "zone",
-        /// By leading each to a Service.
+        /// With `rewrite` rules that map each name to a Service.
         Rewrite = "rewrite",
     }
 }
 
 impl Exposure {
-    /// Returns true when clients outside come in at all, each broker at an address that the values give.
+    /// Returns true if the brokers are exposed to external clients.
     pub fn is_open(self) -> bool {
         self != Self::Inside
     }
 
-    /// Returns true when each member of a group has a port of its own, because clients tell them apart by it.
+    /// Returns true if each replica of a group needs a distinct port, because clients tell replicas apart by port.
     ///
-    /// Load balancers count too: they may share an address, and that is not known before they exist.
+    /// This includes load balancers: they may share an address, which is unknown until they are provisioned.
     pub fn numbers_members(self) -> bool {
         match self {
             Self::Inside | Self::HostNetwork => false,
@@ -178,12 +178,12 @@ impl Exposure {
         }
     }
 
-    /// Returns true when Services take ports of every node for the brokers.
+    /// Returns true if the brokers are exposed through node ports.
     pub fn has_node_ports(self) -> bool {
         self == Self::NodePort
     }
 
-    /// Returns true when clients outside dial the address of the node that the values give to a broker.
+    /// Returns true if external clients connect to the address of the node that the values assign to a broker.
     pub fn leads_to_nodes(self) -> bool {
         match self {
             Self::Inside | Self::LoadBalancer => false,

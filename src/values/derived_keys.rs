@@ -2,7 +2,7 @@
 
 use super::Mode::{self, Controller, Dledger, Replicated};
 
-/// Keys that `rmq` writes in every mode, with what to do instead.
+/// The keys that `rmq` sets in every mode, each with the help for a user who tries to set it.
 pub(crate) const DERIVED: &[(&str, &str)] = &[
     ("brokerClusterName", "set `clusterName`"),
     ("brokerIP1", "set `external.advertise`"),
@@ -22,7 +22,7 @@ pub(crate) const DERIVED: &[(&str, &str)] = &[
     ("storePathRootDir", "set `broker.groupOverrides.INDEX.storePath`"),
 ];
 
-/// Keys that `rmq` writes in some modes; the others do not want them.
+/// The keys that `rmq` sets only in some modes, as (key, modes, help). They do not apply to the other modes.
 pub(crate) const OF_MODES: &[(&str, &[Mode], &str)] = &[
     ("allAckInSyncStateSet", &[Controller], "set `broker.acknowledge`"),
     ("controllerAddr", &[Controller], "set `controller.replicas`: every controller is listed"),
@@ -36,7 +36,7 @@ pub(crate) const OF_MODES: &[(&str, &[Mode], &str)] = &[
     ("storePathDLedgerCommitLog", &[Dledger], "set `broker.groupOverrides.INDEX.storePath`"),
 ];
 
-/// Returns true for a key of broker.conf that `rmq` works out from other values.
+/// Returns true if `rmq` derives this broker.conf key from other values.
 pub fn is_derived_key(key: &str) -> bool {
     DERIVED.iter().any(|(derived, _)| *derived == key) || OF_MODES.iter().any(|(derived, ..)| *derived == key)
 }

@@ -1,33 +1,33 @@
-//! One values file: plain values, or a `RocketMQCluster` document that wraps them.
+//! Reads a values file, which holds either bare values or a `RocketMQCluster` document that wraps them.
 
 use std::collections::BTreeMap;
 
 use super::load::{Input, SIZE_LIMIT};
 use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Sentence, code, nearest, say};
-use crate::values::schema::shown::{clip, quote};
-use crate::yaml::{self, Chunk, Duplicates, Entry, Mapping, Node, Value, slip};
+use crate::values::schema::display::{clip, quote};
+use crate::yaml::{self, Chunk, Duplicates, Entry, Mapping, Node, Value, typo};
 
 /// The `apiVersion` of a wrapped document.
 pub const API_VERSION: &str = "rmq.dev/v1alpha1";
 /// The `kind` of a wrapped document.
 pub const KIND: &str = "RocketMQCluster";
 
-/// A text with its place.
+/// A string with its source location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Located {
-    /// The text.
+    /// The string.
     pub text: String,
-    /// The place.
+    /// The source location.
     pub location: Option<Location>,
 }
 
 /// Labels or annotations by name.
 pub type Pairs = BTreeMap<String, String>;
 
-/// What one file adds to the values, or all inputs together.
+/// The values and metadata of one file, or of all inputs merged.
 #[derive(Default)]
-pub(super) struct Contribution {
+pub(super) struct ParsedValues {
     pub(super) values: Mapping,
     pub(super) location: Option<Location>,
     pub(super) name: Option<Located>,
@@ -36,7 +36,7 @@ pub(super) struct Contribution {
     pub(super) annotations: Pairs,
 }
 
-/// Refuses an input that is larger than `rmq` reads.
+/// Rejects an input that exceeds the size limit.
 pub(super) fn check_size(name: &str, bytes: usize) -> Result<(), Diagnostics> {
     if bytes <= SIZE_LIMIT {
         return Ok(());
@@ -45,12 +45,12 @@ pub(super) fn check_size(name: &str, bytes: usize) -> Result<(), Diagnostics> {
     Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help("give a values file, not a stream of manifests").into())
 }
 
-/// Reads an input that is no expression. A file with nothing but comments gives no values and no finding.
-pub(super) fn read_input(input: &Input, text: &str) -> Report<Contribution> {
+/// Reads an input other than a `--set` expression. A comment-only file yields no values and no diagnostics.
+pub(super) fn read_input(input: &Input, text: &str) -> Report<ParsedValues> {
     match input {
         Input::Document { source, span } => {
-            let read = Report::from(yaml::parse(*source, text, *span, Duplicates::Refuse));
-            read.and_then(|node| unwrap_document(node, text))
+            let parsed = Report::from(yaml::parse(*source, text, *span, Duplicates::Refuse));
+            parsed.and_then(|node| unwrap_document(node, text))
         }
         Input::Item { node, .. } => unwrap_document(node.clone(), text),
         _ => match single_document(input.source(), text) {
@@ -63,83 +63,87 @@ pub(super) fn read_input(input: &Input, text: &str) -> Report<Contribution> {
 
 fn single_document(source: SourceId, text: &str) -> Result<Option<Node>, Diagnostics> {
     let chunks = yaml::split(text).map_err(|error| yaml::split_diagnostic(source, error))?;
-    let mut found: Option<Node> = None;
+    let mut document: Option<Node> = None;
     for Chunk { content, .. } in chunks {
         let node = yaml::parse(source, text, content, Duplicates::Refuse)?;
-        match (&found, &node.value) {
+        match (&document, &node.value) {
             (_, Value::Null) => {}
-            (None, _) => found = Some(node),
-            (Some(first), _) => return Err(several(first, &node).into()),
+            (None, _) => document = Some(node),
+            (Some(first), _) => return Err(multiple_documents_error(first, &node).into()),
         }
     }
-    Ok(found)
+    Ok(document)
 }
 
-fn several(first: &Node, second: &Node) -> Diagnostic {
-    let found = Diagnostic::error(code::SEVERAL_DOCUMENTS, "the values hold more than one document")
+fn multiple_documents_error(first: &Node, second: &Node) -> Diagnostic {
+    let diagnostic = Diagnostic::error(code::SEVERAL_DOCUMENTS, "the values hold more than one document")
         .at(second.location)
         .label(first.location, "the first document");
     if first.get("kind").is_some() {
-        return found.help("these are manifests: check them with `rmq lint`, change them with `rmq post-render`");
+        return diagnostic.help("these are manifests: check them with `rmq lint`, change them with `rmq post-render`");
     }
-    found.help("put each document into a file of its own, and give all of them together")
+    diagnostic.help("put each document into a file of its own, and give all of them together")
 }
 
-fn unwrap_document(node: Node, text: &str) -> Report<Contribution> {
+fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
     let is_wrapped = node.get("kind").is_some() || node.get("apiVersion").is_some();
     match node.value {
-        Value::Mapping(ref document) if is_wrapped => wrong_kind(&node).map_or_else(|| spec(document), Report::failed),
-        Value::Mapping(values) => Report::done(Contribution { values, location: node.location, ..Default::default() }),
-        _ => Report::failed(no_mapping(&node, text)),
+        Value::Mapping(ref document) if is_wrapped => {
+            wrong_kind(&node).map_or_else(|| read_resource(document), Report::failed)
+        }
+        Value::Mapping(values) => Report::done(ParsedValues { values, location: node.location, ..Default::default() }),
+        _ => Report::failed(root_type_error(&node, text)),
     }
 }
 
-fn no_mapping(node: &Node, text: &str) -> Diagnostic {
+fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     let message = say!("the values are {}, but a mapping is expected", node.value.type_name());
-    let help = node.as_str().and_then(slip::advice).unwrap_or("write `key: value` lines");
-    let found = Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help(help);
-    node.as_str().and_then(|_| slip::named(&found, text)).unwrap_or(found)
+    let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("write `key: value` lines");
+    let diagnostic = Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help(help);
+    node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
 }
 
 fn wrong_kind(document: &Node) -> Option<Diagnostic> {
     let text = |key: &str| document.get(key).and_then(Node::as_str);
-    let wanted = [("apiVersion", API_VERSION), ("kind", KIND)];
-    let (key, want) = wanted.into_iter().find(|(key, want)| text(key) != Some(want))?;
+    let required = [("apiVersion", API_VERSION), ("kind", KIND)];
+    let (key, expected) = required.into_iter().find(|(key, expected)| text(key) != Some(expected))?;
     let message = match text(key) {
-        Some(found) => say!("`{}` is {}, but `{}` is expected", key, quote(found), want),
-        None => say!("the document has no `{}: {}`", key, want),
+        Some(actual) => say!("`{}` is {}, but `{}` is expected", key, quote(actual), expected),
+        None => say!("the document has no `{}: {}`", key, expected),
     };
     let location = document.get(key).and_then(|value| value.location).or(document.location);
     let help = say!("give plain values, or a document of `apiVersion: {}` and `kind: {}`", API_VERSION, KIND);
     Some(Diagnostic::error(code::WRONG_KIND, message).at(location).path(key).help(help))
 }
 
-fn spec(document: &Mapping) -> Report<Contribution> {
+fn read_resource(document: &Mapping) -> Report<ParsedValues> {
     let mut diagnostics = Diagnostics::new();
-    let mut read = Contribution::default();
+    let mut parsed = ParsedValues::default();
     for entry in document {
         match (entry.key.as_str(), &entry.value.value) {
             ("apiVersion" | "kind", _) | ("spec" | "metadata", Value::Null) => {}
-            ("spec", Value::Mapping(values)) => (read.values, read.location) = (values.clone(), entry.value.location),
+            ("spec", Value::Mapping(values)) => {
+                (parsed.values, parsed.location) = (values.clone(), entry.value.location)
+            }
             ("metadata", Value::Mapping(metadata)) => {
-                read.name = text_of(metadata, "name", &mut diagnostics);
-                read.namespace = text_of(metadata, "namespace", &mut diagnostics);
-                read.labels = pairs_of(metadata, "labels", &mut diagnostics);
-                read.annotations = pairs_of(metadata, "annotations", &mut diagnostics);
-                diagnostics.extend(unused(metadata));
+                parsed.name = read_string(metadata, "name", &mut diagnostics);
+                parsed.namespace = read_string(metadata, "namespace", &mut diagnostics);
+                parsed.labels = read_string_map(metadata, "labels", &mut diagnostics);
+                parsed.annotations = read_string_map(metadata, "annotations", &mut diagnostics);
+                diagnostics.extend(unused_metadata(metadata));
             }
             ("spec" | "metadata", _) => {
                 let help = "write one `key: value` per line, indented below the key";
                 diagnostics.push(not_a_mapping(&entry.key, &entry.value).help(help));
             }
             ("status", _) => diagnostics.push(ignored(entry, "status")),
-            (key, _) => diagnostics.push(stranger(entry, key)),
+            (key, _) => diagnostics.push(unknown_key_error(entry, key)),
         }
     }
-    Report::done(read).after(diagnostics)
+    Report::done(parsed).after(diagnostics)
 }
 
-fn text_of(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Option<Located> {
+fn read_string(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Option<Located> {
     let entry = metadata.get(key)?;
     match &entry.value.value {
         Value::Null => None,
@@ -151,8 +155,8 @@ fn text_of(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Opti
     }
 }
 
-/// Returns the labels or annotations of the document, which every object of the cluster gets.
-fn pairs_of(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Pairs {
+/// Reads the document's labels or annotations, which are applied to every object of the cluster.
+fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Pairs {
     let mut pairs = Pairs::new();
     let Some(entry) = metadata.get(key) else { return pairs };
     let path = format!("metadata.{key}");
@@ -180,7 +184,7 @@ fn not_a_string(path: &str, node: &Node) -> Diagnostic {
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path).help("put it in quotes")
 }
 
-fn unused(metadata: &Mapping) -> Diagnostics {
+fn unused_metadata(metadata: &Mapping) -> Diagnostics {
     let is_used = |entry: &&Entry| matches!(entry.key.as_str(), "name" | "namespace" | "labels" | "annotations");
     let unused = metadata.iter().filter(|entry| !is_used(entry));
     unused.map(|entry| ignored(entry, &format!("metadata.{}", entry.key))).collect()
@@ -198,9 +202,9 @@ fn not_a_mapping(path: &str, node: &Node) -> Diagnostic {
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path)
 }
 
-fn stranger(entry: &Entry, key: &str) -> Diagnostic {
+fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
     let help = match nearest(key, ["metadata", "spec"]) {
-        Some(near) => Sentence::suggestion(near),
+        Some(suggestion) => Sentence::suggestion(suggestion),
         None => "put values under `spec`".into(),
     };
     Diagnostic::error(code::UNKNOWN_KEY, say!("unknown key `{}` in a `{}` document", clip(key), KIND))
@@ -209,10 +213,10 @@ fn stranger(entry: &Entry, key: &str) -> Diagnostic {
         .help(help)
 }
 
-/// Keeps the later of two names; two that differ contradict each other.
-pub(super) fn adopt(known: &mut Option<Located>, new: Option<Located>, path: &str) -> Diagnostics {
+/// Overwrites a name or namespace with the one from a later file, and reports an error if they differ.
+pub(super) fn merge_metadata_field(current: &mut Option<Located>, new: Option<Located>, path: &str) -> Diagnostics {
     let Some(new) = new else { return Diagnostics::new() };
-    let clash = known.as_ref().filter(|old| old.text != new.text).map(|old| {
+    let conflict = current.as_ref().filter(|old| old.text != new.text).map(|old| {
         let message = say!("`{}` is {}, but another file says {}", path, quote(&new.text), quote(&old.text));
         Diagnostic::error(code::CONTRADICTION, message)
             .at(new.location)
@@ -220,6 +224,6 @@ pub(super) fn adopt(known: &mut Option<Located>, new: Option<Located>, path: &st
             .label(old.location, "the other one")
             .help("give one cluster at a time, or make both files name the same one")
     });
-    *known = Some(new);
-    clash.into_iter().collect()
+    *current = Some(new);
+    conflict.into_iter().collect()
 }

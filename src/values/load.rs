@@ -1,35 +1,35 @@
-//! From the inputs of a call to checked values.
+//! Loads values files and `--set` expressions into validated values.
 
-use super::document::{self, Contribution, Located, Pairs};
+use super::document::{self, Located, Pairs, ParsedValues};
 use super::{ROOT, Values, fields};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostics, Report};
-use crate::values::schema::merge::{emptied, merge};
-use crate::values::schema::set::{Reading, apply};
-use crate::values::schema::{complete, decode, path, unquote, validate};
+use crate::values::schema::merge::{empty_key_warnings, merge};
+use crate::values::schema::set::{ValueSyntax, apply};
+use crate::values::schema::{decode, defaults, path, unquote, validate};
 use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node};
 
-/// The largest text that is read as values.
+/// The maximum size of a values input, in bytes.
 pub(crate) const SIZE_LIMIT: usize = 8 << 20;
 
-/// One input; its text is a source, so that every value has a place in it.
+/// An input of values. Its text is registered in [`Sources`], so every value has a source location.
 #[derive(Clone, Debug)]
 pub enum Input {
     /// A values file or a `RocketMQCluster` document.
     File(SourceId),
-    /// A `RocketMQCluster` document inside a stream.
+    /// A `RocketMQCluster` document in multi-document YAML.
     Document {
-        /// The stream.
+        /// The source that contains the document.
         source: SourceId,
-        /// The bytes of the document, without its separator line.
+        /// The span of the document, without its separator line.
         span: Span,
     },
-    /// A `RocketMQCluster` inside a list.
+    /// A `RocketMQCluster` that is an item of a `List` or `ResourceList`.
     Item {
-        /// The stream.
+        /// The source that contains the list.
         source: SourceId,
-        /// Its tree.
+        /// The parsed item.
         node: Node,
     },
     /// The expression of one `--set`.
@@ -42,12 +42,12 @@ pub enum Input {
     SetFile {
         /// The expression.
         source: SourceId,
-        /// Every file that it names, with its content.
+        /// The path and content of each file that the expression names.
         contents: Vec<(String, String)>,
     },
 }
 
-const LAST_RANK: u8 = 4;
+const MAX_PRECEDENCE: u8 = 4;
 
 impl Input {
     pub(super) fn source(&self) -> SourceId {
@@ -62,35 +62,35 @@ impl Input {
         }
     }
 
-    /// How an expression is read; a file is none.
-    pub(super) fn reading(&self) -> Option<Reading<'_>> {
+    /// Returns how to parse the values of a `--set` expression, or `None` if the input is not an expression.
+    pub(super) fn syntax(&self) -> Option<ValueSyntax<'_>> {
         match self {
             Self::File(_) | Self::Document { .. } | Self::Item { .. } => None,
-            Self::Set(_) => Some(Reading::Typed),
-            Self::SetString(_) => Some(Reading::Text),
-            Self::SetJson(_) => Some(Reading::Json),
-            Self::SetFile { contents, .. } => Some(Reading::File(contents)),
+            Self::Set(_) => Some(ValueSyntax::Typed),
+            Self::SetString(_) => Some(ValueSyntax::Text),
+            Self::SetJson(_) => Some(ValueSyntax::Json),
+            Self::SetFile { contents, .. } => Some(ValueSyntax::File(contents)),
         }
     }
 
-    /// The order in which Helm merges, whatever the order on the command line.
-    fn rank(&self) -> u8 {
+    /// Returns the merge precedence. As in Helm, it does not depend on the order on the command line.
+    fn precedence(&self) -> u8 {
         match self {
             Self::File(_) | Self::Document { .. } | Self::Item { .. } => 0,
             Self::SetJson(_) => 1,
             Self::Set(_) => 2,
             Self::SetString(_) => 3,
-            Self::SetFile { .. } => LAST_RANK,
+            Self::SetFile { .. } => MAX_PRECEDENCE,
         }
     }
 }
 
-/// Values with everything that is known about where they came from.
+/// Validated values, with their source locations and metadata.
 #[derive(Clone, Debug)]
 pub struct Loaded {
     /// The values.
     pub values: Values,
-    /// What the inputs say, merged, without defaults.
+    /// The merged inputs, without defaults.
     pub tree: Node,
     /// `metadata.name` of a `RocketMQCluster` document.
     pub name: Option<Located>,
@@ -103,32 +103,31 @@ pub struct Loaded {
 }
 
 impl Loaded {
-    /// Returns the place of a value, else of the nearest value around it that an input gives.
+    /// Returns the location of a value, or of its nearest ancestor that an input sets.
     pub fn location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).node.location
     }
 
-    /// Returns the place of a key, else of the nearest key around it.
+    /// Returns the location of a key, or of its nearest ancestor key.
     pub fn key_location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).entry.and_then(|entry| entry.key_location).or_else(|| self.location(path))
     }
 
-    /// Returns true when an input gives this value, even if it is the default; a `null` gives nothing.
+    /// Returns true if an input sets this value, even to its default. A `null` counts as unset.
     pub fn is_set(&self, path: &str) -> bool {
         let walk = path::walk(&self.tree, path);
-        walk.is_whole && walk.node.value != crate::yaml::Value::Null
+        walk.is_complete && walk.node.value != crate::yaml::Value::Null
     }
 }
 
-/// Merges the inputs, checks the result against the field table and completes it with defaults.
+/// Merges the inputs, validates the result against the field table, and applies defaults.
 ///
-/// Files merge in their order, then every `--set-json`, `--set`, `--set-string` and `--set-file`. No input at all gives
-/// the defaults.
+/// Files are merged in order, followed by every `--set-json`, `--set`, `--set-string` and `--set-file`. Without inputs,
+/// the result is the defaults.
 ///
 /// # Diagnostics
 ///
-/// Everything of the block 0xx that concerns values: what cannot be read, what the table does not know, what does not
-/// fit its field.
+/// The `RMQ0xx` codes for values: unparsable input, unknown keys and invalid values.
 ///
 /// ```
 /// use rmq::diagnostic::source::Sources;
@@ -144,56 +143,57 @@ impl Loaded {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
-    let (mut merged, mut diagnostics) = (Contribution::default(), Diagnostics::new());
-    for input in (0..=LAST_RANK).flat_map(|rank| inputs.iter().filter(move |input| input.rank() == rank)) {
-        diagnostics.extend(merged.take(sources, input));
+    let (mut merged, mut diagnostics) = (ParsedValues::default(), Diagnostics::new());
+    for input in
+        (0..=MAX_PRECEDENCE).flat_map(|precedence| inputs.iter().filter(move |input| input.precedence() == precedence))
+    {
+        diagnostics.extend(merged.merge_input(sources, input));
     }
-    let Contribution { values, location, name, namespace, labels, annotations } = merged;
+    let ParsedValues { values, location, name, namespace, labels, annotations } = merged;
     let mut tree = Node { value: values.into(), location };
     unquote(ROOT, &mut tree);
     diagnostics.extend(validate::validate(ROOT, &tree, sources));
     diagnostics.sort();
-    Report::done(tree)
-        .after(diagnostics)
-        .sound()
-        .try_map(|tree| Ok(Loaded { values: decode(&completed(&tree))?, tree, name, namespace, labels, annotations }))
+    Report::done(tree).after(diagnostics).sound().try_map(|tree| {
+        Ok(Loaded { values: decode(&with_defaults(&tree))?, tree, name, namespace, labels, annotations })
+    })
 }
 
-/// Returns the values with all their fields, each with the default that it has in their mode.
-pub(super) fn completed(user: &Node) -> Node {
-    let mut whole = complete::section(ROOT, Some(user));
-    let said = |key: &str| user.get(key).and_then(Node::as_str);
-    let mode = super::mode_of(said("mode"), said("version"));
-    let own = [(FieldPath::from(["mode"]), mode.word().into())].into_iter().chain(fields::of_mode(mode));
-    for (path, default) in own {
-        if whole.at(&path).is_some_and(|field| field.location.is_none()) {
-            // Every section is there by now.
-            let _ = Change::Set(path, Node::generated(default)).apply(&mut whole);
+/// Returns the values with every unset field filled in with its default for the selected mode.
+pub(super) fn with_defaults(user: &Node) -> Node {
+    let mut values = defaults::section(ROOT, Some(user));
+    let specified = |key: &str| user.get(key).and_then(Node::as_str);
+    let mode = super::mode_of(specified("mode"), specified("version"));
+    let mode_defaults = [(FieldPath::from(["mode"]), mode.word().into())].into_iter().chain(fields::mode_default(mode));
+    for (path, default) in mode_defaults {
+        if values.at(&path).is_some_and(|field| field.location.is_none()) {
+            // Cannot fail: every section exists at this point.
+            let _ = Change::Set(path, Node::generated(default)).apply(&mut values);
         }
     }
-    whole
+    values
 }
 
-impl Contribution {
-    /// Merges one more input, and returns its findings.
-    fn take(&mut self, sources: &Sources, input: &Input) -> Diagnostics {
+impl ParsedValues {
+    /// Merges one more input and returns its diagnostics.
+    fn merge_input(&mut self, sources: &Sources, input: &Input) -> Diagnostics {
         let Some(source) = sources.get(input.source()) else { return Diagnostics::new() };
-        let is_part = matches!(input, Input::Document { .. } | Input::Item { .. });
-        if let Err(error) = document::check_size(&source.name, if is_part { 0 } else { source.text.len() }) {
+        let is_embedded = matches!(input, Input::Document { .. } | Input::Item { .. });
+        if let Err(error) = document::check_size(&source.name, if is_embedded { 0 } else { source.text.len() }) {
             return error;
         }
-        if let Some(reading) = input.reading() {
-            return apply(&mut self.values, &source.text, input.source(), &reading).err().unwrap_or_default();
+        if let Some(syntax) = input.syntax() {
+            return apply(&mut self.values, &source.text, input.source(), &syntax).err().unwrap_or_default();
         }
         let Report { value, mut diagnostics } = document::read_input(input, &source.text);
         let Some(file) = value else { return diagnostics };
         self.labels.extend(file.labels);
         self.annotations.extend(file.annotations);
         self.location = self.location.or(file.location);
-        diagnostics.extend(emptied(&self.values, &file.values, ""));
+        diagnostics.extend(empty_key_warnings(&self.values, &file.values, ""));
         merge(&mut self.values, file.values);
-        diagnostics.extend(document::adopt(&mut self.name, file.name, "metadata.name"));
-        diagnostics.extend(document::adopt(&mut self.namespace, file.namespace, "metadata.namespace"));
+        diagnostics.extend(document::merge_metadata_field(&mut self.name, file.name, "metadata.name"));
+        diagnostics.extend(document::merge_metadata_field(&mut self.namespace, file.namespace, "metadata.namespace"));
         diagnostics
     }
 }

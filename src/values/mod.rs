@@ -1,7 +1,7 @@
-//! The values of a cluster: what a user writes, merged as Helm merges, checked field by field and completed with defaults.
+//! The values that configure a cluster: user input, merged as in Helm, validated per field and filled in with defaults.
 //!
 //! Inputs → merged tree → validation against the field table → [`Values`].
-//! Checks between fields, and all knowledge of RocketMQ, belong to the cluster and not here.
+//! Cross-field checks and knowledge of RocketMQ's behaviour belong in later stages, not here.
 
 mod choice;
 pub(crate) mod derived_keys;
@@ -28,27 +28,27 @@ use crate::i18n::Language;
 use crate::values::schema::{default, find_path};
 use crate::yaml::Value;
 
-/// Returns the JSON schema of plain values, with descriptions in this language.
+/// Returns the JSON Schema of a bare values file, with descriptions in the given language.
 pub fn schema(language: Language) -> String {
-    let about = language.pick("A RocketMQ cluster on Kubernetes.", "Kubernetes 上的 RocketMQ 集群。");
-    crate::values::schema::schema(ROOT, "rmq values", about, language)
+    let description = language.pick("A RocketMQ cluster on Kubernetes.", "Kubernetes 上的 RocketMQ 集群。");
+    crate::values::schema::schema(ROOT, "rmq values", description, language)
 }
 
-/// Returns the mode for these texts of `mode` and `version`; either may be missing or half typed.
+/// Returns the mode that the `mode` and `version` fields select. Either may be missing or partially typed.
 pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }
 
-/// Returns the fields whose defaults depend on the mode, each with the one that it has in this mode.
+/// Returns every field whose default depends on the mode, with its default in `mode`.
 pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
-    let paths = Mode::ALL.iter().filter_map(|mode| fields::of_mode(*mode)).map(|(path, _)| path.to_string());
-    let others = paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
-    [("mode".to_owned(), mode.word().into())].into_iter().chain(others).collect()
+    let paths = Mode::ALL.iter().filter_map(|mode| fields::mode_default(*mode)).map(|(path, _)| path.to_string());
+    let defaults = paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
+    [("mode".to_owned(), mode.word().into())].into_iter().chain(defaults).collect()
 }
 
-/// Returns the default that a field has in a mode.
+/// Returns the default of the field at `path` in `mode`.
 pub fn default_at(mode: Mode, path: &str) -> Option<Value> {
-    let own = fields::of_mode(mode).filter(|(field, _)| field.to_string() == path);
+    let overridden = fields::mode_default(mode).filter(|(field, _)| field.to_string() == path);
     let steps: Vec<&str> = path.split('.').collect();
-    own.map(|(_, value)| value).or_else(|| default(&find_path(ROOT, &steps)?.kind))
+    overridden.map(|(_, value)| value).or_else(|| default(&find_path(ROOT, &steps)?.kind))
 }

@@ -1,42 +1,42 @@
-//! `--show-values`: the merged values with defaults, and where each came from.
+//! `--show-values`: prints the merged values with defaults, and the origin of each value.
 
-use super::load::{Input, completed};
+use super::load::{Input, with_defaults};
 use super::{Loaded, ROOT, document};
 use crate::diagnostic::source::{Location, Sources, Span};
-use crate::values::schema::{secret, set, shown};
+use crate::values::schema::{display, secret, set};
 use crate::yaml::{Mapping, Node, Value, write};
 
-/// Returns the values as YAML; behind each stands a comment with its source: a file with its line and column, the
-/// option that it was given with, or `default`. Secrets are masked.
+/// Formats the values as YAML, with secrets masked. A comment after each value gives its origin: a file position, a
+/// command-line option, or `default`.
 pub fn show(loaded: &Loaded, sources: &Sources) -> String {
-    let mut tree = completed(&loaded.tree);
+    let mut tree = with_defaults(&loaded.tree);
     secret::mask(ROOT, &mut tree);
     let mut printer = Printer { sources, out: String::new() };
     printer.node(&tree, 0);
     printer.out
 }
 
-/// Returns the places of all secrets in the inputs, whether the inputs are right or not.
+/// Returns the locations of all secrets in the inputs, valid or not, so that source excerpts can mask them.
 ///
-/// What prints a source window masks them. A file that cannot be read gives none; of an expression that cannot be read,
-/// all that might be a value is one.
+/// An unparsable file yields no locations. In an unparsable expression, everything after the first `=` counts as
+/// secret.
 pub fn secret_locations(sources: &Sources, inputs: &[Input]) -> Vec<Location> {
-    inputs.iter().flat_map(|input| secrets_of(sources, input)).collect()
+    inputs.iter().flat_map(|input| input_secrets(sources, input)).collect()
 }
 
-fn secrets_of(sources: &Sources, input: &Input) -> Vec<Location> {
+fn input_secrets(sources: &Sources, input: &Input) -> Vec<Location> {
     let Some(source) = sources.get(input.source()) else { return Vec::new() };
     let mut values = Mapping::new();
-    match input.reading() {
-        None => values = document::read_input(input, &source.text).value.map_or(values, |read| read.values),
-        Some(reading) if set::apply(&mut values, &source.text, input.source(), &reading).is_ok() => {}
-        Some(_) => return vec![values_of(input, &source.text)],
+    match input.syntax() {
+        None => values = document::read_input(input, &source.text).value.map_or(values, |parsed| parsed.values),
+        Some(syntax) if set::apply(&mut values, &source.text, input.source(), &syntax).is_ok() => {}
+        Some(_) => return vec![location_after_equals(input, &source.text)],
     }
     secret::mask(ROOT, &mut Node::generated(values))
 }
 
-/// All that stands behind the first `=` of an expression that cannot be read.
-fn values_of(input: &Input, text: &str) -> Location {
+/// Returns the location of everything after the first `=` of an expression.
+fn location_after_equals(input: &Input, text: &str) -> Location {
     let start = text.find('=').map_or(text.len(), |equals| equals + 1);
     Location { source: input.source(), span: Span::new(start, text.len()) }
 }
@@ -47,21 +47,21 @@ struct Printer<'a> {
 }
 
 impl Printer<'_> {
-    /// Writes a value whose first line is indented already; the others get `indent` blanks.
+    /// Writes a value at the current position. Lines after the first are indented by `indent` spaces.
     fn node(&mut self, node: &Node, indent: usize) {
         if is_leaf(node) {
             return self.leaf(node);
         }
-        for (number, entry) in node.as_mapping().into_iter().flatten().enumerate() {
-            self.indent(if number > 0 { indent } else { 0 });
+        for (index, entry) in node.as_mapping().into_iter().flatten().enumerate() {
+            self.indent(if index > 0 { indent } else { 0 });
             self.out.extend([&write::scalar(&entry.key), ":"]);
-            let below = if entry.value.as_sequence().is_some() { indent } else { indent + 2 };
+            let child_indent = if entry.value.as_sequence().is_some() { indent } else { indent + 2 };
             self.out.push(if is_leaf(&entry.value) { ' ' } else { '\n' });
-            self.indent(if is_leaf(&entry.value) { 0 } else { below });
-            self.node(&entry.value, below);
+            self.indent(if is_leaf(&entry.value) { 0 } else { child_indent });
+            self.node(&entry.value, child_indent);
         }
-        for (number, item) in node.as_sequence().into_iter().flatten().enumerate() {
-            self.indent(if number > 0 { indent } else { 0 });
+        for (index, item) in node.as_sequence().into_iter().flatten().enumerate() {
+            self.indent(if index > 0 { indent } else { 0 });
             let is_list = item.as_sequence().is_some_and(|items| !items.is_empty());
             self.out.push_str(if is_list { "-\n" } else { "- " });
             self.indent(if is_list { indent + 2 } else { 0 });
@@ -79,9 +79,9 @@ impl Printer<'_> {
     }
 
     fn origin(&self, location: Option<Location>) -> String {
-        let found = location.and_then(|at| Some((self.sources.get(at.source)?, at)));
-        let Some((source, at)) = found else { return "default".to_owned() };
-        let name = shown::clip(&source.name);
+        let located = location.and_then(|at| Some((self.sources.get(at.source)?, at)));
+        let Some((source, at)) = located else { return "default".to_owned() };
+        let name = display::clip(&source.name);
         if source.name.starts_with("--") {
             return name;
         }
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_shown_loads_again_as_it_was() {
+    fn printed_values_round_trip() {
         let mut sources = Sources::new();
         let terms = "[{matchExpressions: [{key: a, operator: In, values: [x, \"1\"]}]}]";
         let affinity = format!(

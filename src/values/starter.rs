@@ -1,101 +1,102 @@
-//! The values file that `rmq init` writes: what most clusters set, each with its meaning, pinned to a version.
+//! Generates the values file for `rmq init`: the most commonly set fields with their descriptions, and a pinned
+//! version.
 
 use std::fmt::Write;
 
 use super::{Exposure, Mode, ROOT, default_at};
 use crate::i18n::{Language, Said};
+use crate::values::schema::display::clip;
 use crate::values::schema::find_path;
-use crate::values::schema::shown::clip;
 use crate::yaml::{Node, Value, write};
 
-/// What `rmq init` was told.
+/// The options of `rmq init`.
 #[derive(Clone, Debug)]
 pub struct Starter {
     /// The language of the comments.
     pub language: Language,
-    /// The name of the cluster, for the command in the head.
+    /// The name of the cluster, for the command in the header comment.
     pub name: String,
-    /// The namespace, for the command in the head.
+    /// The namespace, for the command in the header comment.
     pub namespace: String,
-    /// The file that is written, for the command in the head: a word of a shell.
+    /// The shell-quoted name of the output file, for the command in the header comment.
     pub file: String,
-    /// How the members of a broker group stay equal.
+    /// The replication mode.
     pub mode: Mode,
     /// Names and addresses of the Kubernetes nodes.
     pub nodes: Vec<(String, String)>,
-    /// The image registry; empty for the public ones.
+    /// The image registry, or empty to use the public registries.
     pub registry: String,
-    /// Where brokers keep their store.
+    /// The storage for the brokers' message store.
     pub storage: Storage,
-    /// How clients outside come in.
+    /// How the cluster is exposed to external clients.
     pub external: Exposure,
-    /// Where the schema is, for editors: a path or an address.
+    /// The path or URL of the JSON Schema, for editors.
     pub schema: Option<String>,
 }
 
 impl Starter {
-    /// Returns the call that renders the cluster, without the program.
+    /// Returns the `rmq` arguments that render the cluster.
     pub fn render(&self) -> String {
-        let given = |flag: &str, word: &str, default| {
-            if word == default { String::new() } else { format!("{flag}{} ", clip(word)) }
+        let format_arg = |flag: &str, value: &str, default| {
+            if value == default { String::new() } else { format!("{flag}{} ", clip(value)) }
         };
-        let (name, namespace) = (given("", &self.name, "rocketmq"), given("-n ", &self.namespace, "default"));
+        let (name, namespace) = (format_arg("", &self.name, "rocketmq"), format_arg("-n ", &self.namespace, "default"));
         format!("render {name}{namespace}-f {}", clip(&self.file))
     }
 }
 
-/// Where brokers keep their store.
+/// The storage for the brokers' message store.
 #[derive(Clone, Debug)]
 pub enum Storage {
-    /// Claims of a storage class; empty for the default one.
+    /// PVCs of this `StorageClass`, or of the default class if empty.
     Claim(String),
-    /// A folder of each node.
+    /// Local volumes in this directory of each node.
     Local(String),
 }
 
-/// Returns the file.
+/// Generates the values file.
 pub fn starter(starter: &Starter) -> String {
-    let mut page = Page { language: starter.language, mode: starter.mode, out: head(starter) };
-    page.text("mode", starter.mode.word());
-    page.default("version");
-    page.default("timezone");
-    page.nodes(starter);
-    page.open("image");
-    page.text("image.registry", &starter.registry);
-    page.open("broker");
-    page.default("broker.groups");
-    page.default("broker.replicas");
+    let mut writer = StarterWriter { language: starter.language, mode: starter.mode, out: header(starter) };
+    writer.text("mode", starter.mode.word());
+    writer.default("version");
+    writer.default("timezone");
+    writer.nodes(starter);
+    writer.section("image");
+    writer.text("image.registry", &starter.registry);
+    writer.section("broker");
+    writer.default("broker.groups");
+    writer.default("broker.replicas");
     if matches!(starter.mode, Mode::Controller | Mode::Replicated) {
-        page.default("broker.acknowledge");
+        writer.default("broker.acknowledge");
     }
-    page.field("# ", "broker.config", "{fileReservedTime: 72}");
-    page.open("broker.jvm");
-    page.default("broker.jvm.heap");
-    page.default("broker.jvm.direct");
-    page.open("broker.persistence");
-    page.storage(&starter.storage);
-    page.default("broker.persistence.size");
-    page.open("external");
-    page.text("external.type", starter.external.word());
-    page.open("console");
-    page.default("console.enabled");
-    page.out.push('\n');
-    page.field("# ", "topics", "[{name: orders}]");
-    page.out
+    writer.field("# ", "broker.config", "{fileReservedTime: 72}");
+    writer.section("broker.jvm");
+    writer.default("broker.jvm.heap");
+    writer.default("broker.jvm.direct");
+    writer.section("broker.persistence");
+    writer.storage(&starter.storage);
+    writer.default("broker.persistence.size");
+    writer.section("external");
+    writer.text("external.type", starter.external.word());
+    writer.section("console");
+    writer.default("console.enabled");
+    writer.out.push('\n');
+    writer.field("# ", "topics", "[{name: orders}]");
+    writer.out
 }
 
-fn head(starter: &Starter) -> String {
-    let mut head = String::new();
+fn header(starter: &Starter) -> String {
+    let mut header = String::new();
     if let Some(schema) = &starter.schema {
-        head.extend(["# yaml-language-server: $schema=", &clip(schema), "\n"]);
+        header.extend(["# yaml-language-server: $schema=", &clip(schema), "\n"]);
     }
-    let _ = write!(head, "# rmq {} | kubectl apply --server-side -f -\n#\n", starter.render());
-    comment(&mut head, 0, about(starter.mode).text(starter.language));
-    head
+    let _ = write!(header, "# rmq {} | kubectl apply --server-side -f -\n#\n", starter.render());
+    write_comment(&mut header, 0, mode_description(starter.mode).text(starter.language));
+    header
 }
 
-/// What a mode promises, and what it does not.
-fn about(mode: Mode) -> Said {
+/// Describes the guarantees and limitations of a mode.
+fn mode_description(mode: Mode) -> Said {
     match mode {
         Mode::Controller => Said(
             "This is a cluster with failover: each message lies on several brokers, and if one fails, another takes \
@@ -124,15 +125,15 @@ fn about(mode: Mode) -> Said {
     }
 }
 
-struct Page {
+struct StarterWriter {
     language: Language,
     mode: Mode,
     out: String,
 }
 
-impl Page {
-    /// Begins a section with a blank line and its meaning.
-    fn open(&mut self, path: &str) {
+impl StarterWriter {
+    /// Starts a section with its description. A top-level section is preceded by a blank line.
+    fn section(&mut self, path: &str) {
         let indent = indent_of(path);
         if indent == 0 {
             self.out.push('\n');
@@ -150,22 +151,22 @@ impl Page {
         self.field("", path, &write::block(&Node::generated(default), 0));
     }
 
-    /// Writes a key below its description; `mark` makes a comment of an example.
-    fn field(&mut self, mark: &str, path: &str, value: &str) {
+    /// Writes a field below its description. `prefix` is `# ` to comment out an example, and otherwise empty.
+    fn field(&mut self, prefix: &str, path: &str, value: &str) {
         self.explain(path);
-        self.line(indent_of(path), &format!("{mark}{}: {value}", key_of(path)));
+        self.line(indent_of(path), &format!("{prefix}{}: {value}", key_of(path)));
     }
 
     fn nodes(&mut self, starter: &Starter) {
         self.out.push('\n');
         self.explain("nodes");
         let is_used = starter.external != Exposure::Inside || matches!(starter.storage, Storage::Local(_));
-        let mark = if is_used && !starter.nodes.is_empty() { "" } else { "# " };
+        let prefix = if is_used && !starter.nodes.is_empty() { "" } else { "# " };
         let sample = [("node1".to_owned(), "192.168.1.176".to_owned())];
         let nodes = if starter.nodes.is_empty() { &sample[..] } else { &starter.nodes };
-        self.line(0, &format!("{mark}nodes:"));
+        self.line(0, &format!("{prefix}nodes:"));
         for (name, address) in nodes {
-            let line = format!("{mark}- {{name: {}, address: {}}}", flow(name), flow(address));
+            let line = format!("{prefix}- {{name: {}, address: {}}}", flow(name), flow(address));
             self.line(0, &line);
         }
     }
@@ -186,7 +187,7 @@ impl Page {
     fn explain(&mut self, path: &str) {
         let steps: Vec<&str> = path.split('.').collect();
         let doc = find_path(ROOT, &steps).map_or("", |field| self.language.doc(field));
-        comment(&mut self.out, indent_of(path), doc);
+        write_comment(&mut self.out, indent_of(path), doc);
     }
 
     fn line(&mut self, indent: usize, line: &str) {
@@ -194,19 +195,19 @@ impl Page {
     }
 }
 
-/// Writes a text as comment lines of at most 100 columns, of which a Chinese character takes two.
-fn comment(out: &mut String, indent: usize, text: &str) {
-    let mark = format!("{}# ", " ".repeat(indent));
+/// Writes text as a comment wrapped at 100 columns. A Chinese character counts as two columns.
+fn write_comment(out: &mut String, indent: usize, text: &str) {
+    let prefix = format!("{}# ", " ".repeat(indent));
     let mut line = String::new();
-    // A line may end after a blank, and after Chinese punctuation.
+    // Lines may break after a space or Chinese punctuation.
     for piece in text.split_inclusive([' ', '，', '。', '；', '：', '、']) {
         if width(&line) + width(piece.trim_end()) + indent > 98 {
-            out.extend([&mark, line.trim_end(), "\n"]);
+            out.extend([&prefix, line.trim_end(), "\n"]);
             line.clear();
         }
         line.push_str(piece);
     }
-    out.extend([&mark, line.trim_end(), "\n"]);
+    out.extend([&prefix, line.trim_end(), "\n"]);
 }
 
 fn width(text: &str) -> usize {
@@ -247,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn it_loads_without_a_finding_and_says_what_it_was_told() {
+    fn the_file_loads_cleanly_and_reflects_the_options() {
         for language in [Language::English, Language::Chinese] {
             let text = starter(&sample(language));
             let mut sources = Sources::new();
@@ -266,9 +267,9 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_nothing_uses_stay_a_comment() {
-        let told =
+    fn unused_nodes_are_commented_out() {
+        let options =
             Starter { external: Exposure::Inside, storage: Storage::Claim(String::new()), ..sample(Language::English) };
-        assert!(starter(&told).contains("\n# nodes:\n# - {name: "));
+        assert!(starter(&options).contains("\n# nodes:\n# - {name: "));
     }
 }

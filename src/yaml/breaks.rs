@@ -1,4 +1,5 @@
-//! Unicode line breaks (NEL, LS, PS). Kubernetes' YAML 1.1 parser ends a line at them, but our YAML 1.2 parser does not.
+//! Unicode line breaks (NEL, LS, PS). Kubernetes' YAML 1.1 parser ends a line at them, but our YAML 1.2 parser does
+//! not.
 //!
 //! They are replaced with line feeds before parsing, so both parsers see the same structure. Inside a scalar, only NEL
 //! becomes a line feed, while LS and PS are preserved. This module therefore decodes the scalars that contain them.
@@ -6,8 +7,8 @@
 use crate::diagnostic::say;
 use std::ops::Range;
 
-use super::event::{self, Event};
 use super::error::ParseError;
+use super::event::{self, Event};
 
 /// Returns true if Kubernetes treats the character as a line break.
 pub fn is_break(ch: char) -> bool {
@@ -119,7 +120,9 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
         skip_first_char(body).split_inclusive(is_break).map(|line| line.split_at(line.trim_end_matches(is_break).len()))
     };
     let leading_spaces = |line: &str| line.len() - line.trim_start_matches(' ').len();
-    let indent = lines().find(|(line, _)| leading_spaces(line) < line.len()).map_or(usize::MAX, |(line, _)| leading_spaces(line));
+    let indent = lines()
+        .find(|(line, _)| leading_spaces(line) < line.len())
+        .map_or(usize::MAX, |(line, _)| leading_spaces(line));
     let (mut out, mut last, mut empty, mut was_indented) = (String::new(), String::new(), String::new(), false);
     for (line, end) in lines() {
         let text = line.get(leading_spaces(line).min(indent)..)?;

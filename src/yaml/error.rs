@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use granit_parser::{ErrorKind, ScanError};
 
-use super::slip;
+use super::typo;
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Sentence, code, say};
 
@@ -60,11 +60,11 @@ pub(super) fn from_scan_error(error: &ScanError, text: &str, base: usize) -> Par
             | ErrorKind::ExpectedBlockMappingKey
             | ErrorKind::ExpectedBlockSequenceEntry
     );
-    let slip = match error.kind() {
-        ErrorKind::UnclosedQuotedScalar => slip::find_typographic_quote(text, position),
-        _ => slip::find_near(text, position, is_key_error),
+    let typo = match error.kind() {
+        ErrorKind::UnclosedQuotedScalar => typo::find_typographic_quote(text, position),
+        _ => typo::find_near(text, position, is_key_error),
     };
-    slip.unwrap_or_else(|| ParseError::new(character_at(text, position), message, help))
+    typo.unwrap_or_else(|| ParseError::new(character_at(text, position), message, help))
 }
 
 /// Returns the byte range of the character at `offset`. At or past the end of the text, the range is empty.

@@ -48,7 +48,8 @@ pub(super) fn read(
 ) -> Result<(), ParseError> {
     let base = range.start;
     let original = with_final_newline(text.get(range.clone()).unwrap_or_default());
-    let has_unicode_breaks = check_characters(&original, base)? && !is_json(text.get(..base).unwrap_or_default(), &original);
+    let has_unicode_breaks =
+        check_characters(&original, base)? && !is_json(text.get(..base).unwrap_or_default(), &original);
     let input = if has_unicode_breaks { breaks::as_line_feeds(&original).into() } else { Cow::Borrowed(&*original) };
     let options = granit_parser::options! {
         disallow_directives: true,
@@ -155,7 +156,8 @@ impl<'a> Reader<'a> {
         start..start + length
     }
 
-    /// Returns a list's range. If the list is not indented under its key, the parser's range starts after the first dash.
+    /// Returns a list's range. If the list is not indented under its key, the parser's range starts after the first
+    /// dash.
     fn sequence_range(&self, range: Range<usize>, style: StructureStyle) -> Range<usize> {
         let gap = self.input.get(self.last..range.start).unwrap_or_default();
         match first_dash(gap) {
@@ -282,7 +284,8 @@ fn check_characters(input: &str, base: usize) -> Result<bool, ParseError> {
     if input.bytes().all(|byte| matches!(byte, b' '..=b'~' | b'\t' | b'\n' | b'\r')) {
         return Ok(false);
     }
-    let is_after_line_break = |offset: usize| input.get(..offset).is_some_and(|before| before.ends_with(breaks::is_break));
+    let is_after_line_break =
+        |offset: usize| input.get(..offset).is_some_and(|before| before.ends_with(breaks::is_break));
     let is_invalid = |offset: usize, ch: char| is_forbidden(ch) || (ch == '\u{feff}' && is_after_line_break(offset));
     let Some((offset, ch)) = input.char_indices().find(|(offset, ch)| is_invalid(*offset, *ch)) else {
         return Ok(input.contains(breaks::is_unicode_break));

@@ -6,25 +6,26 @@
 //! A document may be nested at most 1,000 levels deep. Kubernetes allows 10,000.
 
 mod breaks;
+mod build;
 mod deserialize;
 pub mod edit;
-mod event;
 mod error;
+mod event;
 mod limit;
 mod mapping;
+mod mapping_builder;
 mod node;
 mod number;
-mod mapping_builder;
 mod parse;
 mod path;
 mod quote;
 mod scalar;
-pub(crate) mod slip;
 mod split;
-mod build;
+pub(crate) mod typo;
 pub mod write;
 
 pub use breaks::is_break;
+pub use build::{list, mapping};
 pub use mapping::{Entry, Mapping};
 pub use node::{Node, Value};
 pub use parse::{Duplicates, parse, skim, split_diagnostic};
@@ -32,7 +33,7 @@ pub use path::{FieldPath, Step};
 pub(crate) use scalar::{base64, to_base64};
 pub use scalar::{flag, whole};
 pub use split::{Chunk, SplitError, split};
-pub use build::{list, mapping};
+pub(crate) use typo as slip;
 
 #[cfg(not(test))]
 #[doc(hidden)]

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::event::{self, Event, SpannedEvent};
 use super::error::ParseError;
+use super::event::{self, Event, SpannedEvent};
 use super::limit::{AliasBudget, Cost};
 use super::mapping_builder::{self, MappingBuilder};
-use super::{MAX_DEPTH, Node, TOO_DEEP, Value, breaks, scalar, slip};
+use super::{MAX_DEPTH, Node, TOO_DEEP, Value, breaks, scalar, typo};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 
@@ -27,7 +27,8 @@ pub enum Duplicates {
 
 /// Parses the document in `span`. Locations are relative to the start of `text`.
 ///
-/// An empty document, a comment-only document and an explicit `null` all yield a null node. Text after `...` is ignored.
+/// An empty document, a comment-only document and an explicit `null` all yield a null node. Text after `...` is
+/// ignored.
 ///
 /// # Errors
 ///
@@ -37,7 +38,11 @@ pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -
     read(Builder::new(source, duplicates), text, span).map_err(|error| {
         let diagnostic = error.diagnostic(source);
         // `– name: a` with a typographic dash is a key, so the second such item is a duplicate. Name the dash instead.
-        let typo = if diagnostic.code == code::DUPLICATE_KEY { slip::named(&diagnostic, text) } else { None };
+        let typo = if diagnostic.code == code::DUPLICATE_KEY {
+            typo::as_lookalike_diagnostic(&diagnostic, text)
+        } else {
+            None
+        };
         typo.unwrap_or(diagnostic).into()
     })
 }
@@ -57,7 +62,11 @@ fn read(mut builder: Builder, text: &str, span: Span) -> Result<Node, ParseError
     let range = span.range();
     if text.get(range.clone()).is_none() {
         let end = text.len();
-        return Err(ParseError::new(end..end, "the text ends before the document does", "report this as a defect of `rmq`"));
+        return Err(ParseError::new(
+            end..end,
+            "the text ends before the document does",
+            "report this as a defect of `rmq`",
+        ));
     }
     if builder.duplicates == Duplicates::Refuse {
         breaks::reject_unicode_breaks(text, range.clone())?;
@@ -153,7 +162,9 @@ impl Builder {
         // Store anchored collections in full, because an alias may refer to them from a field that is stored.
         let retention = if item.anchor == 0 { self.next_retention() } else { Retention::All };
         let kind = match item.event {
-            Event::MappingStart => Collection::Mapping(MappingBuilder::new(self.source, self.duplicates, retention != Retention::Empty)),
+            Event::MappingStart => {
+                Collection::Mapping(MappingBuilder::new(self.source, self.duplicates, retention != Retention::Empty))
+            }
             _ => Collection::Sequence(Vec::new()),
         };
         self.stack.push(OpenCollection {
@@ -218,7 +229,9 @@ impl Builder {
         let Some(target) = self.anchors.get(&anchor) else {
             return Err(ParseError::new(range, "the alias stands inside of what it names", "write the value out"));
         };
-        self.budget.count_alias(target.cost).map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
+        self.budget
+            .count_alias(target.cost)
+            .map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
         let completed = CompletedNode { node: target.node.clone(), cost: target.cost.alias() };
         let is_mapping = completed.node.as_mapping().is_some();
         if !is_mapping && self.current_mapping().is_some_and(|mapping| mapping.expects_merge()) {
@@ -227,10 +240,18 @@ impl Builder {
         self.attach(completed, range)
     }
 
-    fn anchor_and_attach(&mut self, value: Value, cost: Cost, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
+    fn anchor_and_attach(
+        &mut self,
+        value: Value,
+        cost: Cost,
+        anchor: usize,
+        range: Range<usize>,
+    ) -> Result<(), ParseError> {
         let completed = CompletedNode { node: Node { value, location: Some(self.locate(range.clone())) }, cost };
         if anchor != 0 {
-            self.budget.count_anchor(cost).map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
+            self.budget
+                .count_anchor(cost)
+                .map_err(|message| ParseError::new(range.clone(), message, ALIAS_LIMIT_HELP))?;
             self.anchors.insert(anchor, completed.clone());
         }
         self.attach(completed, range)
@@ -239,8 +260,9 @@ impl Builder {
     /// Attaches a completed node to the open collection. `range` is where the node, or its alias, appears in the text.
     fn attach(&mut self, mut completed: CompletedNode, range: Range<usize>) -> Result<(), ParseError> {
         if !self.current_mapping().is_some_and(|mapping| mapping.expects_key()) {
-            completed.node.value = scalar::normalize(completed.node.value)
-                .map_err(|message| ParseError::new(range.clone(), message, "write a finite number, or put it in quotes"))?;
+            completed.node.value = scalar::normalize(completed.node.value).map_err(|message| {
+                ParseError::new(range.clone(), message, "write a finite number, or put it in quotes")
+            })?;
         }
         let Some(open) = self.stack.last_mut() else {
             self.root.get_or_insert(completed.node);

@@ -7,7 +7,7 @@ pub use super::quote::{literal, quoted, scalar};
 use std::fmt::Write;
 
 use super::number;
-use super::quote::{literal_body, push_spaces, push_literal};
+use super::quote::{literal_body, push_literal, push_spaces};
 use super::{Mapping, Node, Value};
 
 /// Longer keys use the explicit `?` syntax, because YAML limits implicit keys to 1,024 characters.
@@ -135,7 +135,7 @@ fn push_flow(out: &mut String, node: &Node) {
         // Writing to a string cannot fail.
         Value::Int(int) => drop(write!(out, "{int}")),
         Value::Uint(uint) => drop(write!(out, "{uint}")),
-        Value::Float(float) if float.is_finite() => out.push_str(&index::print_json(*float)),
+        Value::Float(float) if float.is_finite() => out.push_str(&number::print_json(*float)),
         Value::Null | Value::Float(_) => out.push_str("null"),
         Value::String(text) => out.push_str(&quoted(text)),
         Value::Sequence(items) => {

@@ -5,17 +5,17 @@ use super::{Document, is_passable, split};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
 
-/// Returns one finding for each document with several objects; a warning if none of them concerns RocketMQ.
-pub(super) fn objects(source: SourceId, text: &str) -> Diagnostics {
-    split(source, text).unwrap_or_default().iter().filter_map(finding).collect()
+/// Returns a diagnostic for each document with several objects. It is only a warning if none relates to RocketMQ.
+pub(super) fn diagnostics(source: SourceId, text: &str) -> Diagnostics {
+    split(source, text).unwrap_or_default().iter().filter_map(check_document).collect()
 }
 
-fn finding(document: &Document<'_>) -> Option<Diagnostic> {
+fn check_document(document: &Document<'_>) -> Option<Diagnostic> {
     let content = document.content();
     let repeated = |key: &str| {
         let starts = memchr::memmem::find_iter(content.as_bytes(), key.as_bytes());
-        let mut starts =
-            starts.filter(|start| content.get(..*start).is_some_and(|it| it.is_empty() || it.ends_with('\n')));
+        let mut starts = starts
+            .filter(|start| content.get(..*start).is_some_and(|before| before.is_empty() || before.ends_with('\n')));
         let mut next = || {
             let start = document.location().span.range().start + starts.next()?;
             Some(Location { source: document.source, span: Span::new(start, start + key.len() - 1) })
@@ -26,6 +26,10 @@ fn finding(document: &Document<'_>) -> Option<Diagnostic> {
     let (first, second) = repeated("apiVersion:").filter(|_| repeated("metadata:").or(repeated("items:")).is_some())?;
     let severity = if is_passable(content) { Severity::Warning } else { Severity::Error };
     let message = say!("two objects have no `---` between them: Kubernetes and `rmq` would read only the last");
-    let found = Diagnostic::new(severity, code::DUPLICATE_KEY, message).at(second);
-    Some(found.label(first, say!("the first object")).help(say!("insert a line with `---` before the second object")))
+    let diagnostic = Diagnostic::new(severity, code::DUPLICATE_KEY, message).at(second);
+    Some(
+        diagnostic
+            .label(first, say!("the first object"))
+            .help(say!("insert a line with `---` before the second object")),
+    )
 }

@@ -1,13 +1,13 @@
-//! A stream of manifests: the documents in it, the objects in each, and where they came from.
+//! Multi-document YAML manifests: their documents, the objects in each document, and the charts that produced them.
 //!
-//! The rules are those of Kubernetes' own reader. A document is read when it is asked for and never kept, so that a
-//! stream costs its text and one tree at a time.
+//! Parsing follows Kubernetes. Documents are parsed on demand and never cached, so memory use is the input text plus
+//! one tree at a time.
 //!
-//! **Invariant:** the texts of all documents, joined, are the stream.
+//! **Invariant:** concatenating the text of all documents reproduces the input.
 
 mod chart;
 mod concatenated;
-mod definition;
+mod crd;
 mod edit;
 mod encoding;
 mod object;
@@ -18,7 +18,7 @@ mod stream;
 mod terminal;
 
 pub use chart::{Origin, switched_off};
-pub use definition::is_definition;
+pub use crd::is_definition;
 pub use edit::{CannotWrite, Written, rewrite};
 pub use encoding::{Encoding, decode, decode_any, is_stand_in, searchable, utf8};
 pub use object::{Identity, Object, objects};

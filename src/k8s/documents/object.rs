@@ -1,4 +1,4 @@
-//! The objects in a document: itself, or the items of a list.
+//! The Kubernetes objects in a document: the document itself, or the items of a list.
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::yaml::{FieldPath, Node};
 
-/// What the API server knows an object by.
+/// The fields that identify an object to the API server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Identity {
@@ -14,47 +14,47 @@ pub struct Identity {
     pub api_version: String,
     /// Its `kind`.
     pub kind: String,
-    /// Its Kubernetes namespace, where it names one.
+    /// The namespace, if the object specifies one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub namespace: Option<String>,
-    /// Its name; empty where the API server makes one.
+    /// The name. It is empty if the API server generates it.
     pub name: String,
 }
 
 /// One object of a document.
 #[derive(Clone, Debug)]
 pub struct Object<'a> {
-    /// What it is.
+    /// The object's identity.
     pub identity: Identity,
-    /// Where it stands in its document: the root, or an item of a list.
+    /// The object's path in its document: the root, or a list item.
     pub path: FieldPath,
-    /// Its tree.
+    /// The parsed object.
     pub node: &'a Node,
 }
 
-/// Returns the objects of a document, in order; nothing for a document that holds none.
+/// Returns the objects of a document, in order.
 ///
-/// Whatever has a list under `items` is a list of objects, whatever its kind: so does Kubernetes read it.
+/// As in Kubernetes, any mapping with an `items` list is a list of objects, regardless of its kind.
 pub fn objects(document: &Node) -> Vec<Object<'_>> {
-    let mut found = Vec::new();
-    let mut open = vec![(document, FieldPath::root())];
-    while let Some((node, path)) = open.pop() {
+    let mut objects = Vec::new();
+    let mut stack = vec![(document, FieldPath::root())];
+    while let Some((node, path)) = stack.pop() {
         match node.get("items").and_then(Node::as_sequence) {
             Some(items) => {
                 let items = items.iter().enumerate().rev();
-                open.extend(items.map(|(index, item)| (item, path.clone().key("items").index(index))));
+                stack.extend(items.map(|(index, item)| (item, path.clone().key("items").index(index))));
             }
             None if node.as_mapping().is_some() => {
-                found.push(Object { identity: Identity::of(node), path, node });
+                objects.push(Object { identity: Identity::of(node), path, node });
             }
             None => {}
         }
     }
-    found
+    objects
 }
 
 impl Identity {
-    /// Returns what an object says it is.
+    /// Reads the identity of an object.
     pub fn of(object: &Node) -> Self {
         let metadata = object.get("metadata");
         let text = |node: Option<&Node>| node.and_then(Node::as_str).map(str::to_owned);
@@ -66,13 +66,13 @@ impl Identity {
         }
     }
 
-    /// Returns all of it in one text, as a key for sets: a set of `Identity` would make the WebAssembly modules larger.
+    /// Returns the identity as one string, for use in sets. A set of `Identity` would enlarge the WebAssembly modules.
     pub fn key(&self) -> String {
         let namespace = self.namespace.as_deref().unwrap_or("\n");
         [&self.api_version, &self.kind, namespace, &self.name].join("\n")
     }
 
-    /// Returns true for an object of this kind in one of the built-in groups, whatever its version.
+    /// Returns true if the object has this API group and kind, in any version.
     pub fn is_kind(&self, group: &str, kind: &str) -> bool {
         self.kind == kind && self.group() == group
     }
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn lists_give_their_items_at_any_depth() {
+    fn nested_lists_are_flattened() {
         for (json, want) in [
             ("null", &[][..]),
             (r#""text""#, &[]),

@@ -11,7 +11,7 @@ use super::terminal::{self, Line, Unusable};
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, Severity, code, say};
 
-/// Adds a text to the sources without the terminal output around it, and reports what was left out.
+/// Adds a text to the sources with any terminal output removed, and reports what was removed.
 ///
 /// # Diagnostics
 /// `PASTED_TEXT`; `DUPLICATE_KEY` for objects without a `---` between them.
@@ -68,18 +68,20 @@ impl Pasted {
 
     pub(crate) fn add(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
         let source = sources.add(name, self.text);
-        let mut found: Diagnostics = self.notices.iter().map(|(at, notice)| notice.diagnostic(source, at)).collect();
-        found.extend(concatenated::objects(source, sources.text(source)));
-        (source, found)
+        let mut diagnostics: Diagnostics =
+            self.notices.iter().map(|(at, notice)| notice.diagnostic(source, at)).collect();
+        diagnostics.extend(concatenated::diagnostics(source, sources.text(source)));
+        (source, diagnostics)
     }
 
     fn note(&mut self, range: Range<usize>, notice: Notice) {
-        if self.notices.iter().all(|(_, known)| *known != notice) {
+        if self.notices.iter().all(|(_, existing)| *existing != notice) {
             self.notices.push((range, notice));
         }
     }
 
-    /// Kubernetes splits a stream at line feeds only, and then reads the first document of each part.
+    /// Converts CR-only line endings to LF. Kubernetes splits input only at LF, so it would read just the first
+    /// document.
     fn convert_carriage_returns(&mut self) {
         if self.text.trim_end().contains('\n') || !self.text.trim_end().contains('\r') {
             return;
@@ -104,7 +106,7 @@ impl Pasted {
         for (range, line) in removed {
             let kept = self.text.get(cleaned.len()..range.start).unwrap_or_default();
             let starts_object =
-                || self.text.get(range.end..).is_some_and(|it| it.trim_start().starts_with("apiVersion:"));
+                || self.text.get(range.end..).is_some_and(|rest| rest.trim_start().starts_with("apiVersion:"));
             is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
             // JSON has no comments. In YAML, a line of spaces could continue a block scalar.
             let start = match is_json {
@@ -119,13 +121,13 @@ impl Pasted {
         self.text = cleaned;
     }
 
-    /// Turns `[{…}, {…}]`, as `jq .items` prints it, into a stream of JSON objects.
+    /// Turns `[{…}, {…}]`, as `jq .items` prints it, into concatenated JSON objects.
     fn unwrap_array(&mut self) {
-        let Some(marks) = array_punctuation(&self.text) else { return };
-        for at in &marks {
+        let Some(offsets) = array_punctuation(&self.text) else { return };
+        for at in &offsets {
             self.text.replace_range(*at..=*at, " ");
         }
-        if let Some(start) = marks.first() {
+        if let Some(start) = offsets.first() {
             self.note(*start..*start + 1, Notice::JsonArray);
         }
     }
@@ -134,14 +136,14 @@ impl Pasted {
 /// Returns the offsets of the brackets and commas of a JSON array of Kubernetes objects.
 fn array_punctuation(text: &str) -> Option<Vec<usize>> {
     let mut rest = text.trim_start().strip_prefix('[').filter(|rest| rest.contains("\"apiVersion\""))?;
-    let mut marks = vec![text.len() - rest.len() - 1];
+    let mut offsets = vec![text.len() - rest.len() - 1];
     while rest.trim_start().starts_with('{') {
         let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
         values.next()?.ok()?;
         rest = rest.get(values.byte_offset()..)?.trim_start();
-        marks.push(text.len() - rest.len());
+        offsets.push(text.len() - rest.len());
         if rest.trim_end() == "]" {
-            return Some(marks);
+            return Some(offsets);
         }
         rest = rest.strip_prefix(',')?;
     }
@@ -155,13 +157,13 @@ impl Notice {
             Self::Line(Line::Prompt | Line::Message) | Self::CarriageReturns | Self::Colours => Severity::Warning,
             Self::Line(Line::HelmSection) | Self::JsonArray => Severity::Info,
         };
-        let (at, [message, help]) = (Location { source, span: Span::new(range.start, range.end) }, self.sentences());
+        let (at, [message, help]) = (Location { source, span: Span::new(range.start, range.end) }, self.messages());
         // A typed command can contain a password.
         Diagnostic::new(severity, code::PASTED_TEXT, message).at(at).help(help).secret()
     }
 
     /// Returns the message and the help.
-    fn sentences(self) -> [Sentence; 2] {
+    fn messages(self) -> [Sentence; 2] {
         match self {
             Self::Line(Line::Prompt) => [
                 say!("this line is a shell prompt or command, not part of the file"),

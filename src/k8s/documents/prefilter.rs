@@ -1,8 +1,8 @@
-//! The fast way around reading: a text in which nothing can concern RocketMQ.
+//! A fast byte scan that lets input skip YAML parsing if nothing in it can relate to RocketMQ.
 //!
-//! It is decided for a whole stream, because a budget or a ConfigMap without a telling word can belong to a workload
-//! that has one. A word of RocketMQ counts in every spelling: with the escapes of YAML and JSON, or put together by a
-//! shell or from the variables of a container. Similar letters do not count: `rabbitmq`, `mqtt`, Base64.
+//! The scan covers the entire input, because a `PodDisruptionBudget` or ConfigMap without a keyword can belong to a
+//! workload that has one. Keywords match even if they contain YAML or JSON escapes, or are assembled by shell quoting
+//! or container variables. Similar strings do not match: `rabbitmq`, `mqtt`, base64.
 
 use std::cell::LazyCell;
 use std::ops::Range;
@@ -13,33 +13,34 @@ use memchr::{memchr2_iter, memchr3_iter};
 use super::resource_list;
 use crate::yaml;
 
-/// What every manifest of RocketMQ has somewhere beside `mq`: variables, and keys of its configuration, which it reads
-/// in this spelling alone.
-const WORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
-const LONGEST_WORD: usize = resource_list::GROUP.len();
-const PART: usize = 128 << 10;
+/// Keywords other than `mq` that identify RocketMQ manifests: environment variables and config keys. They match
+/// case-sensitively, as in RocketMQ.
+const KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
+const MAX_KEYWORD_LEN: usize = resource_list::GROUP.len();
+const CHUNK_SIZE: usize = 128 << 10;
 
-/// What stands behind `mq` in the names of the scripts that start its servers.
+/// The suffixes after `mq` in the names of RocketMQ's start scripts.
 const SCRIPTS: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
 
-/// Returns true when no document of a stream can concern RocketMQ, in any spelling that YAML allows.
+/// Returns true if no document of the input can relate to RocketMQ, however its YAML is written.
 pub fn is_foreign(stream: &[u8]) -> bool {
-    let words = WORDS.map(memmem::Finder::new);
+    let finders = KEYWORDS.map(memmem::Finder::new);
     let group = memmem::Finder::new(resource_list::GROUP);
-    // A list of kustomize may say what to do with the objects of others.
+    // A kustomize `ResourceList` may carry a function config that applies to unrelated objects.
     let has_list = LazyCell::new(|| memmem::find(stream, resource_list::KIND.as_bytes()).is_some());
-    let text = Text(stream);
-    parts(stream.len()).all(|part| {
-        let bytes = stream.get(part.clone()).unwrap_or_default();
-        words.iter().all(|word| word.find(bytes).is_none())
+    let text = Haystack(stream);
+    chunks(stream.len()).all(|chunk| {
+        let bytes = stream.get(chunk.clone()).unwrap_or_default();
+        finders.iter().all(|keyword| keyword.find(bytes).is_none())
             && (group.find(bytes).is_none() || !*has_list)
-            && !memchr2_iter(b'q', b'Q', bytes).any(|place| text.tells(part.start + place))
-            && !memchr3_iter(b'\\', b'!', b'$', bytes).any(|place| text.hides(part.start + place))
+            && !memchr2_iter(b'q', b'Q', bytes).any(|offset| text.may_be_keyword(chunk.start + offset))
+            && !memchr3_iter(b'\\', b'!', b'$', bytes).any(|offset| text.may_hide_keyword(chunk.start + offset))
     })
 }
 
-/// A config file of RocketMQ is recognised by two keys. Of any such pair, one contains a word of this list or [`WORDS`].
-const SETTINGS: [&str; 23] = [
+/// A RocketMQ config file is recognized by two keys. In any such pair, one key contains one of these or of
+/// [`KEYWORDS`].
+const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
     "brokerName",
     "brokerId",
     "brokerRole",
@@ -65,110 +66,112 @@ const SETTINGS: [&str; 23] = [
     "useEndpoint",
 ];
 
-/// Returns true when a config file of RocketMQ can stand in a stream, by whatever name.
+/// Returns true if the input may contain a RocketMQ config file under any name.
 pub fn has_settings(stream: &[u8]) -> bool {
-    let words = SETTINGS.map(memmem::Finder::new);
-    parts(stream.len()).any(|part| {
-        let bytes = stream.get(part).unwrap_or_default();
-        words.iter().any(|word| word.find(bytes).is_some())
+    let finders = CONFIG_KEY_FRAGMENTS.map(memmem::Finder::new);
+    chunks(stream.len()).any(|chunk| {
+        let bytes = stream.get(chunk).unwrap_or_default();
+        finders.iter().any(|keyword| keyword.find(bytes).is_some())
     })
 }
 
-/// Cuts a stream into parts that fit the processor's cache, because each is searched several times. They overlap, so
-/// that every word is whole in one of them.
-fn parts(length: usize) -> impl Iterator<Item = Range<usize>> {
-    (0..length.max(1)).step_by(PART).map(move |start| start..length.min(start + PART + LONGEST_WORD))
+/// Splits the input into chunks that fit the CPU cache, because each is searched several times. Chunks overlap so that
+/// no keyword is missed at a boundary.
+fn chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
+    (0..length.max(1)).step_by(CHUNK_SIZE).map(move |start| start..length.min(start + CHUNK_SIZE + MAX_KEYWORD_LEN))
 }
 
-/// Returns true when a document that cannot be read may pass as it is: nothing in it looks like RocketMQ.
+/// Returns true if nothing in an unparsable document looks like RocketMQ, so it may be passed through unchanged.
 ///
-/// Comments do not count: the `# Source:` of Helm begins with the name of the chart.
+/// Comments are ignored, because Helm's `# Source:` comment contains the chart name.
 pub fn is_passable(document: &str) -> bool {
     let lines = document.split_inclusive(yaml::is_break).map(|line| if line.starts_with('#') { "#\n" } else { line });
     is_foreign(lines.collect::<String>().as_bytes())
 }
 
-/// A stream, looked at around one place.
+/// The input bytes, with methods that inspect the context of a candidate match.
 ///
-/// The quotes of a shell and the variables of a container put words together out of parts. So a part of a word, such as
-/// `mqbro`, counts too.
+/// Shell quoting and container variables can assemble a keyword from fragments, so a fragment such as `mqbro` matches
+/// too.
 #[derive(Clone, Copy)]
-struct Text<'a>(&'a [u8]);
+struct Haystack<'a>(&'a [u8]);
 
-impl<'a> Text<'a> {
-    fn before(self, place: usize) -> &'a [u8] {
-        self.0.get(..place).unwrap_or_default()
+impl<'a> Haystack<'a> {
+    fn before(self, offset: usize) -> &'a [u8] {
+        self.0.get(..offset).unwrap_or_default()
     }
 
-    fn from(self, place: usize) -> &'a [u8] {
-        self.0.get(place..).unwrap_or_default()
+    fn tail(self, offset: usize) -> &'a [u8] {
+        self.0.get(offset..).unwrap_or_default()
     }
 
-    /// Returns true when the `q` here can be that of `rocketmq`, of a script such as `mqbroker`, or of our own group.
-    fn tells(self, q: usize) -> bool {
+    /// Returns true if the `q` at this offset may belong to `rocketmq`, a script name such as `mqbroker`, or `rmq.dev`.
+    fn may_be_keyword(self, q: usize) -> bool {
         let before = match self.before(q) {
             [before @ .., b'm' | b'M'] => before,
             [.., b'\'' | b'"' | b'\\' | b')'] => return ends_with_m(self.before(q)),
             _ => return false,
         };
         match last_letters(before) {
-            [] => SCRIPTS.iter().any(|script| agree(self.from(q + 1).iter(), script.iter())),
+            [] => SCRIPTS.iter().any(|script| prefix_matches(self.tail(q + 1).iter(), script.iter())),
             [b'r' | b'R'] => true,
-            letters => agree(letters.iter().rev(), b"rocket".iter().rev()),
+            letters => prefix_matches(letters.iter().rev(), b"rocket".iter().rev()),
         }
     }
 
-    /// Returns true when what stands here can hide a letter of a word: an escape, a tag or a variable.
-    fn hides(self, place: usize) -> bool {
-        match self.from(place) {
-            // Kubernetes has line breaks outside of ASCII.
+    /// Returns true if an escape, tag or variable at this offset may hide a character of a keyword.
+    fn may_hide_keyword(self, offset: usize) -> bool {
+        match self.tail(offset) {
+            // A non-ASCII byte after a backslash may be an escaped Unicode line break.
             [b'\\'] | [b'\\', 0x80..=0xff, ..] | [b'!', b'<', ..] | [b'!', b'!', b'b' | b'%', ..] => true,
-            [b'$', b'(', ..] => ends_with_m(self.before(place)),
-            [b'\\', b'x', code @ ..] => is_telling_code(code, 2),
-            [b'\\', b'u', code @ ..] => is_telling_code(code, 4),
-            [b'\\', b'U', code @ ..] => is_telling_code(code, 8),
-            // In double quotes this is a backslash at the end of a line.
-            [b'\\', b'n', next @ ..] if self.before(place).ends_with(b"\\\\") => joins(self.before(place), next),
+            [b'$', b'(', ..] => ends_with_m(self.before(offset)),
+            [b'\\', b'x', code @ ..] => is_suspicious_escape(code, 2),
+            [b'\\', b'u', code @ ..] => is_suspicious_escape(code, 4),
+            [b'\\', b'U', code @ ..] => is_suspicious_escape(code, 8),
+            // In a double-quoted scalar, `\\\n` is a shell line continuation.
+            [b'\\', b'n', next @ ..] if self.before(offset).ends_with(b"\\\\") => may_join(self.before(offset), next),
             [b'\\', line @ ..] => {
                 let next = line.trim_ascii_start();
-                let blanks = line.get(..line.len() - next.len()).unwrap_or_default();
-                blanks.iter().any(|blank| b"\r\n".contains(blank)) && joins(self.before(place), next)
+                let whitespace = line.get(..line.len() - next.len()).unwrap_or_default();
+                whitespace.iter().any(|byte| b"\r\n".contains(byte)) && may_join(self.before(offset), next)
             }
             _ => false,
         }
     }
 }
 
-/// Returns up to eight letters and digits at the end of a text, without the letter of an escape such as `\n`.
+/// Returns up to eight trailing alphanumeric characters, excluding the letter of an escape such as `\n`.
 fn last_letters(text: &[u8]) -> &[u8] {
     let text = text.get(text.len().saturating_sub(8)..).unwrap_or_default();
-    let start = text.iter().rposition(|byte| !byte.is_ascii_alphanumeric()).map_or(0, |border| border + 1);
+    let start = text.iter().rposition(|byte| !byte.is_ascii_alphanumeric()).map_or(0, |boundary| boundary + 1);
     let is_escape = text.get(..start).is_some_and(|before| before.ends_with(b"\\"));
     text.get(start + usize::from(is_escape)..).unwrap_or_default()
 }
 
-/// Returns true when the letters at the start of a text are those of a word, as far as both go.
-fn agree<'a>(text: impl Iterator<Item = &'a u8>, word: impl Iterator<Item = &'a u8>) -> bool {
-    text.take_while(|byte| byte.is_ascii_alphanumeric()).zip(word).all(|(one, other)| one.eq_ignore_ascii_case(other))
+/// Returns true if the leading alphanumeric run of `text` matches `keyword`, up to the end of the shorter one.
+fn prefix_matches<'a>(text: impl Iterator<Item = &'a u8>, keyword: impl Iterator<Item = &'a u8>) -> bool {
+    text.take_while(|byte| byte.is_ascii_alphanumeric())
+        .zip(keyword)
+        .all(|(left, right)| left.eq_ignore_ascii_case(right))
 }
 
-/// Returns true when a text, without its quotes, ends in `m` or in a variable `$(NAME)`, which may end in `m`.
+/// Returns true if the text, ignoring quotes, ends in `m` or in a variable `$(NAME)`, whose value may end in `m`.
 fn ends_with_m(text: &[u8]) -> bool {
     matches!(text.iter().rfind(|byte| !b"'\"\\".contains(byte)), Some(b'm' | b'M' | b')'))
 }
 
-/// Returns true when two texts that are read as one can make a word together.
-fn joins(before: &[u8], next: &[u8]) -> bool {
+/// Returns true if joining two continued lines could form a keyword.
+fn may_join(before: &[u8], next: &[u8]) -> bool {
     let can_join = |byte: &u8| byte.is_ascii_alphanumeric() || b"'\"$)".contains(byte);
     before.iter().rfind(|byte| **byte != b'\\').is_some_and(can_join)
         && next.trim_ascii_start().first().is_some_and(can_join)
 }
 
-/// Returns true when an escape with these digits is a letter, or stands where it hides that a word begins.
-fn is_telling_code(code: &[u8], digits: usize) -> bool {
+/// Returns true if a hexadecimal escape may encode a character of a keyword, or the delimiter before a keyword.
+fn is_suspicious_escape(code: &[u8], digits: usize) -> bool {
     let Some((code, next)) = code.split_at_checked(digits) else { return true };
     let code = std::str::from_utf8(code).ok().and_then(|code| u32::from_str_radix(code, 16).ok());
-    let is_letter = |code| char::from_u32(code).is_some_and(|found| found.is_ascii_alphanumeric() || found == '.');
+    let is_letter = |code| char::from_u32(code).is_some_and(|ch| ch.is_ascii_alphanumeric() || ch == '.');
     code.is_none_or(is_letter) || next.first().is_some_and(|next| b"mMrR".contains(next))
 }
 
@@ -177,7 +180,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_is_seen_in_every_form_that_yaml_has() {
+    fn keywords_match_in_every_yaml_spelling() {
         for text in [
             "image: apache/rocketmq:4.9.7",
             "image: Apache/RocketMQ",
@@ -213,18 +216,18 @@ mod tests {
     }
 
     #[test]
-    fn a_word_is_seen_across_the_border_of_two_parts() {
-        for word in ["/mqbroker", "brokerClusterName", "\\x6d"] {
-            for before in PART - LONGEST_WORD..=PART + 1 {
-                let text = "a".repeat(before) + word + &"a".repeat(9);
-                assert!(!is_foreign(text.as_bytes()), "{word} at {before}");
+    fn keywords_match_across_chunk_boundaries() {
+        for keyword in ["/mqbroker", "brokerClusterName", "\\x6d"] {
+            for before in CHUNK_SIZE - MAX_KEYWORD_LEN..=CHUNK_SIZE + 1 {
+                let text = "a".repeat(before) + keyword + &"a".repeat(9);
+                assert!(!is_foreign(text.as_bytes()), "{keyword} at {before}");
             }
         }
-        assert!(is_foreign(("a".repeat(PART - 1) + "\\\"" + &"a".repeat(PART)).as_bytes()));
+        assert!(is_foreign(("a".repeat(CHUNK_SIZE - 1) + "\\\"" + &"a".repeat(CHUNK_SIZE)).as_bytes()));
     }
 
     #[test]
-    fn other_texts_are_foreign() {
+    fn unrelated_input_does_not_match() {
         for text in [
             "",
             "q",

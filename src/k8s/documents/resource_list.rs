@@ -1,7 +1,7 @@
-//! A `ResourceList`: what kustomize and kpt hand to a function, and take back, as one document.
+//! The `ResourceList` document that kustomize and kpt pass to a KRM function and read back from it.
 //!
-//! The format is that of the KRM Functions Specification, version 1. As its orchestrators do, the version of the
-//! `apiVersion` is not looked at.
+//! The format is version 1 of the KRM Functions Specification. As in those tools, the version in `apiVersion` is
+//! ignored.
 
 use memchr::memmem;
 use serde::Serialize;
@@ -14,67 +14,67 @@ use crate::yaml::{FieldPath, Node, Value};
 /// The API group of the format.
 pub(super) const GROUP: &str = "config.kubernetes.io";
 pub(super) const KIND: &str = "ResourceList";
-/// By these, an object is the configuration of a tool and never applied: kustomize and kpt take it out of what they
-/// print, but leave its file in its folder.
-const LOCAL: [(&str, Option<&str>); 2] =
+/// The annotations that mark an object as local config, which is never applied. kustomize and kpt omit such an object
+/// from their output, but keep its file.
+const LOCAL_CONFIG_ANNOTATIONS: [(&str, Option<&str>); 2] =
     [("config.kubernetes.io/local-config", Some("true")), ("config.kubernetes.io/function", None)];
-/// The file that an item was read from, and its number in it, in the new spelling and in the old.
-const PATHS: [&str; 2] = ["internal.config.kubernetes.io/path", "config.kubernetes.io/path"];
-const INDEXES: [&str; 2] = ["internal.config.kubernetes.io/index", "config.kubernetes.io/index"];
+/// The annotations for an item's source file and its index in that file, with the current name before the legacy one.
+const PATH_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/path", "config.kubernetes.io/path"];
+const INDEX_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/index", "config.kubernetes.io/index"];
 
-/// In these domains stand the annotations by which orchestrators know an item again.
-const BOOKKEEPING: [&str; 4] =
+/// The prefixes of the annotations that kustomize and kpt use to track items.
+const INTERNAL_PREFIXES: [&str; 4] =
     ["internal.config.kubernetes.io", "config.kubernetes.io", "config.k8s.io", "kustomize.config.k8s.io"];
 
-/// A stream that is one `ResourceList`.
+/// An input that consists of one `ResourceList`.
 #[derive(Clone, Debug)]
 pub struct ResourceList<'a> {
-    /// Its document.
+    /// The document that contains the list.
     pub document: Document<'a>,
-    /// Its tree.
+    /// The parsed list.
     pub node: Node,
 }
 
 /// Where an item was read from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct File {
-    /// The path, as the orchestrator has it.
+    /// The path, as kustomize or kpt reports it.
     pub path: String,
-    /// The number of the document in the file.
+    /// The index of the document in the file.
     pub index: u64,
 }
 
-/// Returns the list that a stream consists of, empty documents aside; nothing for any other stream.
+/// Returns the `ResourceList` if it is the only non-empty document of the input.
 pub fn resource_list(source: SourceId, stream: &str) -> Option<ResourceList<'_>> {
     memmem::find(stream.as_bytes(), KIND.as_bytes())?;
     resource_list_of(&split(source, stream).ok()?)
 }
 
-/// Returns the list that documents consist of, empty ones aside; nothing for any others.
+/// Returns the `ResourceList` if it is the only non-empty document.
 pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'a>> {
-    let word = memmem::Finder::new(KIND);
-    if !documents.iter().any(|document| word.find(document.content().as_bytes()).is_some()) {
+    let finder = memmem::Finder::new(KIND);
+    if !documents.iter().any(|document| finder.find(document.content().as_bytes()).is_some()) {
         return None;
     }
-    let mut found = None;
+    let mut only_list = None;
     for document in documents {
         let node = document.read().ok()?;
-        if node.value != Value::Null && found.replace(ResourceList { document: *document, node }).is_some() {
+        if node.value != Value::Null && only_list.replace(ResourceList { document: *document, node }).is_some() {
             return None;
         }
     }
-    found.filter(|list| Identity::of(&list.node).is_kind(GROUP, KIND))
+    only_list.filter(|list| Identity::of(&list.node).is_kind(GROUP, KIND))
 }
 
-/// Returns the stream with these `results` in its list; nothing when it is no list, or cannot be changed.
+/// Returns the input with the list's `results` set, or `None` if it is not a `ResourceList` or cannot be edited.
 pub fn with_results(stream: &str, results: Node) -> Option<String> {
     let documents = split(Sources::new().add("", ""), stream).ok()?;
     let list = resource_list_of(&documents)?;
     let change = Change::Set(FieldPath::root().key("results"), results);
-    let written = rewrite(&list.document, &list.node, &[change]).ok()?;
+    let edited = rewrite(&list.document, &list.node, &[change]).ok()?;
     let text = |document: &Document<'_>| {
         let is_list = document.index == list.document.index;
-        if is_list { document.lead().to_owned() + &written.content() } else { document.whole().to_owned() }
+        if is_list { document.lead().to_owned() + &edited.content() } else { document.whole().to_owned() }
     };
     Some(documents.iter().map(text).collect())
 }
@@ -85,36 +85,36 @@ impl ResourceList<'_> {
         self.node.items("items")
     }
 
-    /// Returns what the function is given to work by.
+    /// Returns the `functionConfig`, unless it is missing or null.
     pub fn function_config(&self) -> Option<&Node> {
         self.node.get("functionConfig").filter(|config| config.value != Value::Null)
     }
 
-    /// Returns the place of an item.
+    /// Returns the path of the item at `index`.
     pub fn place(index: usize) -> FieldPath {
         FieldPath::root().key("items").index(index)
     }
 }
 
-/// Returns true for the configuration of a tool: it stays in the list, and nobody applies it.
+/// Returns true if the item is local config, which stays in the list but is never applied.
 pub fn is_local(item: &Node) -> bool {
-    let is_marked = |(name, want): &(&str, Option<&str>)| match annotation(item, name) {
-        Some(found) => want.is_none_or(|want| want == found),
+    let is_marked = |(name, expected): &(&str, Option<&str>)| match annotation(item, name) {
+        Some(actual) => expected.is_none_or(|expected| expected == actual),
         None => false,
     };
-    LOCAL.iter().any(is_marked)
+    LOCAL_CONFIG_ANNOTATIONS.iter().any(is_marked)
 }
 
-/// Returns where an item was read from, as far as the orchestrator says.
+/// Returns the source file of an item, if its annotations specify one.
 pub fn file(item: &Node) -> Option<File> {
     let first = |names: [&str; 2]| names.into_iter().find_map(|name| annotation(item, name));
-    let path = first(PATHS)?.to_owned();
-    Some(File { path, index: first(INDEXES).and_then(|index| index.parse().ok()).unwrap_or(0) })
+    let path = first(PATH_ANNOTATIONS)?.to_owned();
+    Some(File { path, index: first(INDEX_ANNOTATIONS).and_then(|index| index.parse().ok()).unwrap_or(0) })
 }
 
 /// Returns true for an annotation that kustomize or kpt puts on an item for its own use.
 pub fn is_bookkeeping(annotation: &str) -> bool {
-    annotation.split_once('/').is_some_and(|(domain, _)| BOOKKEEPING.contains(&domain))
+    annotation.split_once('/').is_some_and(|(domain, _)| INTERNAL_PREFIXES.contains(&domain))
 }
 
 fn annotation<'a>(item: &'a Node, name: &str) -> Option<&'a str> {
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stream_is_a_list_when_nothing_stands_beside_it() {
+    fn a_resource_list_must_be_the_only_document() {
         let list = "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems: []\n";
         for (stream, want) in [
             (list.to_owned(), true),
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn results_are_put_into_the_list_alone() {
+    fn setting_results_changes_nothing_else() {
         let list = "kind: ResourceList # a\napiVersion: config.kubernetes.io/v1\nitems:\n  - a: 1   # b\n";
         let results = Node::generated(vec![Node::generated("done")]);
         let text = with_results(&format!("# c\n---\n{list}"), results.clone());
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn annotations_tell_what_an_item_is() {
+    fn item_annotations_are_read() {
         let item = |annotations: &str| -> Node {
             serde_json::from_str(&format!(r#"{{"metadata": {{"annotations": {{{annotations}}}}}}}"#)).unwrap()
         };

@@ -1,4 +1,4 @@
-//! One document of a stream: its bytes, and its tree when it is asked for.
+//! Splits multi-document YAML into documents, which are parsed on demand.
 
 use memchr::memmem;
 
@@ -6,42 +6,42 @@ use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::yaml::{self, Chunk, Duplicates, Node, Value};
 
-/// One document of a stream, possibly an empty one.
+/// One document of multi-document YAML, possibly empty.
 #[derive(Clone, Copy, Debug)]
 pub struct Document<'a> {
-    /// The stream.
+    /// The source that contains the document.
     pub source: SourceId,
-    /// Its number in the stream, from 0.
+    /// The zero-based index of the document in its source.
     pub index: usize,
     stream: &'a str,
     chunk: Chunk,
 }
 
-/// Cuts a stream into its documents.
+/// Splits multi-document YAML into its documents.
 ///
 /// # Diagnostics
 ///
-/// `INVALID_YAML` for a separator line with text behind it: Kubernetes refuses the whole stream then.
+/// `INVALID_YAML` for text after a `---` separator, which makes Kubernetes reject the entire input.
 pub fn split(source: SourceId, stream: &str) -> Result<Vec<Document<'_>>, Diagnostics> {
     let chunks = yaml::split(stream).map_err(|error| yaml::split_diagnostic(source, error).secret())?;
     let document = |(index, chunk)| Document { source, index, stream, chunk };
     Ok(chunks.into_iter().enumerate().map(document).collect())
 }
 
-/// Returns true when a stream holds nothing but blank lines, comments and separators.
+/// Returns true if the input contains only blank lines, comments and separators.
 pub fn is_empty(stream: &[u8]) -> bool {
     let is_blank = |text: &[u8]| matches!(text.trim_ascii_start(), [] | [b'#', ..]);
-    let says_nothing = |line: &[u8]| {
+    let has_no_content = |line: &[u8]| {
         let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line);
-        let behind = line.strip_prefix(b"---").or_else(|| line.strip_prefix(b"..."));
-        is_blank(behind.unwrap_or(line))
+        let after = line.strip_prefix(b"---").or_else(|| line.strip_prefix(b"..."));
+        is_blank(after.unwrap_or(line))
     };
-    stream.split(|byte| *byte == b'\n').all(says_nothing)
+    stream.split(|byte| *byte == b'\n').all(has_no_content)
 }
 
-/// Returns true when no document of a stream is an object, as when an error message was piped in.
+/// Returns true if the input contains no Kubernetes object, as when an error message was piped in.
 pub fn is_without_objects(stream: &[u8]) -> bool {
-    // Nearly every stream has one of these near its start.
+    // Fast path: nearly every input has a `kind` key near its start.
     let is_json = stream.trim_ascii_start().starts_with(b"{");
     if stream.starts_with(b"kind:") || memmem::find(stream, if is_json { b"\"kind\"" } else { b"\nkind:" }).is_some() {
         return false;
@@ -49,78 +49,78 @@ pub fn is_without_objects(stream: &[u8]) -> bool {
     let text = String::from_utf8_lossy(stream);
     let is_object = |document: &Document<'_>| match document.skim() {
         Ok(node) => is_manifest(&node),
-        Err(_) => has_key_of_object(document.content()),
+        Err(_) => has_object_key(document.content()),
     };
     match split(Sources::new().add("", ""), &text) {
         Ok(documents) => !documents.iter().any(is_object),
-        Err(_) => !has_key_of_object(&text),
+        Err(_) => !has_object_key(&text),
     }
 }
 
 /// Returns true for a document with `apiVersion`, `kind` or `items`. A values file has none of them.
 pub(crate) fn is_manifest(document: &Node) -> bool {
     let has = |key| document.get(key).is_some_and(|value| value.value != Value::Null);
-    KEYS.into_iter().chain(["items"]).any(has)
+    OBJECT_KEYS.into_iter().chain(["items"]).any(has)
 }
 
-/// What every object has.
-const KEYS: [&str; 2] = ["apiVersion", "kind"];
+/// The keys that every Kubernetes object has.
+const OBJECT_KEYS: [&str; 2] = ["apiVersion", "kind"];
 
-/// Returns true when a line of an unreadable text begins with `apiVersion:` or `kind:`, in YAML or in JSON.
-fn has_key_of_object(text: &str) -> bool {
-    let is_before = |before: char| " \t-[{\"'\u{feff}".contains(before);
+/// Returns true if a line of unparsable YAML or JSON starts with the key `apiVersion` or `kind`.
+fn has_object_key(text: &str) -> bool {
+    let is_key_prefix = |before: char| " \t-[{\"'\u{feff}".contains(before);
     let is_key = |line: &str, key| {
-        let behind = line.trim_start_matches(is_before).strip_prefix(key);
-        behind.is_some_and(|behind| behind.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
+        let after = line.trim_start_matches(is_key_prefix).strip_prefix(key);
+        after.is_some_and(|after| after.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
     };
-    text.split(yaml::is_break).any(|line| KEYS.into_iter().any(|key| is_key(line, key)))
+    text.split(yaml::is_break).any(|line| OBJECT_KEYS.into_iter().any(|key| is_key(line, key)))
 }
 
 impl<'a> Document<'a> {
-    /// Reads the document; an empty one, or one of comments only, gives a null node.
+    /// Parses the document. An empty or comment-only document yields a null node.
     ///
     /// # Diagnostics
     ///
-    /// `INVALID_YAML` for what Kubernetes refuses.
+    /// `INVALID_YAML` for YAML that Kubernetes rejects.
     pub fn read(&self) -> Result<Node, Diagnostics> {
         yaml::parse(self.source, self.stream, self.chunk.content, Duplicates::LastWins)
     }
 
-    /// Reads only the scalars, `metadata` and `spec` of its objects; other collections in it are empty.
+    /// Parses the document, keeping only the scalar fields, `metadata` and `spec` of each object.
     ///
     /// # Diagnostics
     ///
-    /// As of [`Document::read`].
+    /// The same as [`Document::read`].
     pub fn skim(&self) -> Result<Node, Diagnostics> {
         yaml::skim(self.source, self.stream, self.chunk.content)
     }
 
-    /// Returns its bytes with the separator line before it.
+    /// Returns the document's text, including the preceding separator line.
     pub fn whole(&self) -> &'a str {
         self.slice(self.chunk.whole)
     }
 
-    /// Returns the separator line before it.
+    /// Returns the preceding separator line.
     pub fn lead(&self) -> &'a str {
         self.slice(Span { start: self.chunk.whole.start, end: self.chunk.content.start })
     }
 
-    /// Returns the bytes that are read as YAML.
+    /// Returns the text that is parsed as YAML.
     pub fn content(&self) -> &'a str {
         self.slice(self.chunk.content)
     }
 
-    /// Returns the place of its bytes with the separator line.
+    /// Returns the span of the document, including the separator line.
     pub fn span(&self) -> Span {
         self.chunk.whole
     }
 
-    /// Returns the place of the bytes that are read as YAML.
+    /// Returns the location of the text that is parsed as YAML.
     pub fn location(&self) -> Location {
         Location { source: self.source, span: self.chunk.content }
     }
 
-    /// Returns true when a separator line stands before it.
+    /// Returns true if a separator line precedes the document.
     pub fn is_separated(&self) -> bool {
         self.chunk.separated
     }

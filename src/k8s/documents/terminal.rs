@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-/// What a line is.
+/// The kind of terminal output that a line is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Line {
     /// A shell prompt, or the command typed at one.
@@ -26,7 +26,7 @@ pub(super) enum Unusable {
     BareList,
 }
 
-/// Returns what a text is, if its first line shows that it is unusable, and the range of that line.
+/// Returns the range of the first line and the kind of output, if that line shows that the text is not manifests.
 pub(super) fn unusable(text: &str) -> Option<(Range<usize>, Unusable)> {
     let rest = text.trim_start();
     let line = rest.lines().next()?;
@@ -69,14 +69,14 @@ const FAILURES: [&str; 5] =
 
 const COMMANDS: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "cat", "sudo", "rmq"];
 
-/// Returns the non-empty lines that belong to the terminal, in order and without their line ends.
+/// Returns the non-empty lines of terminal output, in order and without their line endings.
 pub(super) fn lines(text: &str) -> Vec<(Range<usize>, Line)> {
     let has_manifest_section = ["\nMANIFEST:\n", "\nMANIFEST:\r\n"].iter().any(|title| text.contains(title));
-    let (mut found, mut end) = (Vec::new(), 0);
+    let (mut matches, mut end) = (Vec::new(), 0);
     let (mut is_in_section, mut is_continued) = (false, false);
-    for whole in text.split_inclusive('\n') {
-        let (start, line) = (end, whole.trim_end());
-        end += whole.len();
+    for raw_line in text.split_inclusive('\n') {
+        let (start, line) = (end, raw_line.trim_end());
+        end += raw_line.len();
         // A JSON file without a final line feed is followed by the prompt on the same line.
         let brace = usize::from(line.strip_prefix('}').is_some_and(is_prompt));
         let kind = match line {
@@ -89,14 +89,14 @@ pub(super) fn lines(text: &str) -> Vec<(Range<usize>, Line)> {
                 Some(Line::HelmSection)
             }
             "USER-SUPPLIED VALUES:" | "COMPUTED VALUES:" => Some(Line::HelmSection),
-            "EOF" if !found.is_empty() => Some(Line::Prompt),
+            "EOF" if !matches.is_empty() => Some(Line::Prompt),
             _ if is_continued || brace > 0 => Some(Line::Prompt),
             _ => classify(line),
         };
         is_continued = kind == Some(Line::Prompt) && line.ends_with(" \\");
-        found.extend(kind.filter(|_| !line.is_empty()).map(|kind| (start + brace..start + line.len(), kind)));
+        matches.extend(kind.filter(|_| !line.is_empty()).map(|kind| (start + brace..start + line.len(), kind)));
     }
-    found
+    matches
 }
 
 fn classify(line: &str) -> Option<Line> {
@@ -128,16 +128,17 @@ fn is_go_log(line: &str) -> bool {
 fn is_prompt(line: &str) -> bool {
     // A virtual environment or Kubernetes context comes first: `(base) user@host:~$`.
     let line = line.strip_prefix('(').and_then(|rest| rest.split_once(") ")).map_or(line, |(_, rest)| rest);
-    let words: Vec<&str> = line.split(' ').take(3).collect();
-    let (first, second) = (words.first().copied().unwrap_or_default(), words.get(1).copied());
-    if first.contains('=') || first.ends_with(':') || second.is_some_and(|word| word.starts_with(['=', ':'])) {
+    let tokens: Vec<&str> = line.split(' ').take(3).collect();
+    let (first, second) = (tokens.first().copied().unwrap_or_default(), tokens.get(1).copied());
+    if first.contains('=') || first.ends_with(':') || second.is_some_and(|token| token.starts_with(['=', ':'])) {
         return false;
     }
     let is_windows = matches!(line.trim_start_matches("PS ").as_bytes(), [b'A'..=b'Z', b':', b'\\', ..]);
-    let names_shell = first.contains(['@', ':']) || ["bash-", "sh-", "/", "~"].iter().any(|it| first.starts_with(it));
+    let names_shell =
+        first.contains(['@', ':']) || ["bash-", "sh-", "/", "~"].iter().any(|prefix| first.starts_with(prefix));
     matches!(first, "$" | "%" | "❯" | "➜" | "λ" | "PS>")
         || (is_windows || first == "PS") && line.contains('>')
-        || names_shell && words.iter().any(|word| word.ends_with(['$', '#', '%', '>']) || word.starts_with("MINGW"))
+        || names_shell && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
         || COMMANDS.contains(&first) && second.is_some()
 }
 
@@ -178,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn yaml_json_and_properties_are_not() {
+    fn yaml_json_and_properties_are_not_terminal_output() {
         for line in [
             "kind: Pod",
             "error: true",

@@ -1,9 +1,9 @@
-//! Parts of objects that the values of `rmq` take as Kubernetes writes them.
+//! The Kubernetes API types that can be embedded in values.
 
 use crate::macros::words;
 
 words! {
-    /// A part of an object, with its type as the table of types writes it.
+    /// A Kubernetes API type that can be embedded in values. Its string form is the type's name in `types.txt`.
     Fragment {
         /// `affinity` of a Pod.
         Affinity = "Affinity",
@@ -50,9 +50,9 @@ mod tests {
     use crate::k8s::schema::types;
 
     #[test]
-    fn every_part_has_a_type_of_the_table() {
-        for part in Fragment::ALL.iter().filter(|part| **part != Fragment::StringMap) {
-            assert!(types::fields(part.word().trim_start_matches("[]")).is_some(), "{part:?}");
+    fn every_fragment_is_in_the_type_table() {
+        for fragment in Fragment::ALL.iter().filter(|fragment| **fragment != Fragment::StringMap) {
+            assert!(types::fields(fragment.word().trim_start_matches("[]")).is_some(), "{fragment:?}");
         }
     }
 }

@@ -1,10 +1,10 @@
-//! Kubernetes objects read through their published types: unknown fields and values of a wrong type.
+//! Validates Kubernetes objects against the API schema, reporting unknown fields and values of the wrong type.
 //!
-//! The types are those of k8s-openapi, as a table: tests/typed asks the types themselves and writes it. Compiled in, they
-//! were a fifth of the module for browsers.
+//! The schema is a table that tests/typed generates from the k8s-openapi types. Compiling those types in would take up
+//! a fifth of the browser module.
 //!
-//! **Invariant:** this module checks names and types of fields and nothing else, and of an object not its `status`.
-//! Required fields, the syntax of quantities and the ranges of ports are rules. Only `unquote` changes anything.
+//! **Invariant:** this module checks only field names and types, and skips an object's `status`. Lint rules check
+//! required fields, quantity syntax and port ranges. Only `unquote` modifies its input.
 
 mod fragment;
 mod scalar;
@@ -21,12 +21,13 @@ use crate::yaml::Node;
 
 /// Checks an object against the type of its `apiVersion` and `kind`.
 ///
-/// An object of a kind that this module does not know (a custom resource) gives no finding. Of a `List`, as
-/// `kubectl get -o yaml` prints it, every item is checked.
+/// An object of an unknown kind, such as a custom resource, yields no diagnostics. In a `List`, as printed by
+/// `kubectl get -o yaml`, every item is checked.
 ///
 /// # Diagnostics
 ///
-/// `unknown-field` and `wrong-field-type`, all of an object at once; `unchecked-object` for more than 10,000 list items.
+/// `unknown-field` and `wrong-field-type`, all of an object at once; `unchecked-object` for more than 10,000 list
+/// items.
 pub fn check(object: &Node) -> Diagnostics {
     if identity(object) != Some(("v1", "List")) {
         return check_object(object, "");
@@ -38,25 +39,25 @@ pub fn check(object: &Node) -> Diagnostics {
     findings
 }
 
-/// Checks a part of an object that stands alone, as the values of `rmq` hold it; `path` is where it stands.
+/// Checks a Kubernetes type that is embedded in values at `path`.
 ///
 /// # Diagnostics
 ///
-/// Those of [`check`].
+/// The same as [`check`].
 pub fn check_fragment(node: &Node, fragment: Fragment, path: &str) -> Diagnostics {
     walk::check(node, fragment.word(), path, format!("`{path}`"))
 }
 
-/// Returns true when objects of this kind are checked.
+/// Returns true if the schema covers this kind.
 pub fn knows(api_version: &str, kind: &str) -> bool {
-    types::of_kind(api_version, kind).is_some()
+    types::type_of_kind(api_version, kind).is_some()
 }
 
 fn check_object(object: &Node, path: &str) -> Diagnostics {
     let Some((api_version, kind)) = identity(object) else { return Diagnostics::new() };
-    let Some(shape) = types::of_kind(api_version, kind) else { return Diagnostics::new() };
+    let Some(type_name) = types::type_of_kind(api_version, kind) else { return Diagnostics::new() };
     let name = object.get("metadata").and_then(|metadata| metadata.get("name")).and_then(Node::as_str);
-    walk::check(object, shape, path, name.map_or_else(|| kind.to_owned(), |name| format!("{kind} `{name}`")))
+    walk::check(object, type_name, path, name.map_or_else(|| kind.to_owned(), |name| format!("{kind} `{name}`")))
 }
 
 fn identity(object: &Node) -> Option<(&str, &str)> {

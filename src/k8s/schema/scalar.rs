@@ -1,53 +1,54 @@
-//! Which scalars a Kubernetes type takes.
+//! Decides which scalars a Kubernetes type accepts.
 //!
-//! The rules are those of `sigs.k8s.io/json` and of the types' own `UnmarshalJSON`.
+//! The rules follow `sigs.k8s.io/json` and the `UnmarshalJSON` methods of the types.
 
 use crate::yaml::{Value, base64};
 
-/// Returns whether a field of this shape takes the value; nothing when the shape is no scalar.
-pub(super) fn takes(shape: &str, value: &Value) -> Option<bool> {
-    let is_text = matches!(value, Value::String(_));
-    let is_int32 = || whole(value).is_some_and(|number| i32::try_from(number).is_ok());
-    Some(match shape {
+/// Returns whether a field of this type accepts the value, or `None` if the type is not a scalar.
+pub(super) fn accepts(type_name: &str, value: &Value) -> Option<bool> {
+    let is_string = matches!(value, Value::String(_));
+    let is_int32 = || as_integer(value).is_some_and(|number| i32::try_from(number).is_ok());
+    Some(match type_name {
         "boolean" => matches!(value, Value::Bool(_)),
         "bytes" => matches!(value, Value::String(text) if base64(text).is_some()),
         "int32" => is_int32(),
-        "int64" => whole(value).is_some(),
-        "int-or-string" => is_text || is_int32(),
-        "quantity" => is_text || matches!(value, Value::Int(_) | Value::Uint(_) | Value::Float(_)),
-        "string" => is_text,
+        "int64" => as_integer(value).is_some(),
+        "int-or-string" => is_string || is_int32(),
+        "quantity" => is_string || matches!(value, Value::Int(_) | Value::Uint(_) | Value::Float(_)),
+        "string" => is_string,
         "time" => matches!(value, Value::String(text) if is_time(text)),
         _ => return None,
     })
 }
 
-/// Returns a whole number, however it was written: the way to the API server turns `30.0` and `1e3` into integers.
-fn whole(value: &Value) -> Option<i64> {
+/// Returns the value as an integer. Conversion to JSON turns `30.0` and `1e3` into integers before they are validated.
+fn as_integer(value: &Value) -> Option<i64> {
     match value {
         Value::Int(number) => Some(*number),
-        #[expect(clippy::cast_possible_truncation, reason = "a whole number inside the range of the type")]
+        #[expect(clippy::cast_possible_truncation, reason = "the value is an integer within the range of `i64`")]
         Value::Float(number) if number.fract() == 0.0 && number.abs() < 9.2e18 => Some(*number as i64),
         _ => None,
     }
 }
 
-/// Returns true for a time of RFC 3339 as Go's `time.Parse` takes it.
+/// Returns true for an RFC 3339 timestamp that Go's `time.Parse` accepts.
 fn is_time(text: &str) -> bool {
     let (Some((date, rest)), true) = (text.split_once('T'), text.is_ascii()) else { return false };
     let Some((clock, rest)) = rest.split_at_checked(8) else { return false };
-    let fraction = rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|one: char| one.is_ascii_digit()));
+    let fraction = rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|ch: char| ch.is_ascii_digit()));
     let zone = fraction.filter(|zone| zone.len() + 1 < rest.len()).unwrap_or(rest);
     let is_zone = zone == "Z"
         || zone
             .strip_prefix(['+', '-'])
-            .is_some_and(|offset| numbers(offset, ':').is_some_and(|[h, m]| h < 24 && m < 60));
-    let is_clock = numbers(clock, ':').is_some_and(|[h, m, s]| h < 24 && m < 60 && s < 60);
+            .is_some_and(|offset| two_digit_numbers(offset, ':').is_some_and(|[h, m]| h < 24 && m < 60));
+    let is_clock = two_digit_numbers(clock, ':').is_some_and(|[h, m, s]| h < 24 && m < 60 && s < 60);
     is_date(date) && is_clock && is_zone
 }
 
 fn is_date(text: &str) -> bool {
     let Some((year, rest)) = text.split_at_checked(4) else { return false };
-    let (Some(year), Some([month, day])) = (number(year), rest.strip_prefix('-').and_then(|rest| numbers(rest, '-')))
+    let (Some(year), Some([month, day])) =
+        (number(year), rest.strip_prefix('-').and_then(|rest| two_digit_numbers(rest, '-')))
     else {
         return false;
     };
@@ -60,11 +61,11 @@ fn is_date(text: &str) -> bool {
     (1..=12).contains(&month) && (1..=days).contains(&day)
 }
 
-/// Reads so many numbers of two digits each.
-fn numbers<const COUNT: usize>(text: &str, between: char) -> Option<[u32; COUNT]> {
-    let read: Option<Vec<u32>> =
-        text.split(between).map(|part| if part.len() == 2 { number(part) } else { None }).collect();
-    read?.try_into().ok()
+/// Parses exactly `COUNT` two-digit numbers.
+fn two_digit_numbers<const COUNT: usize>(text: &str, separator: char) -> Option<[u32; COUNT]> {
+    let parsed: Option<Vec<u32>> =
+        text.split(separator).map(|part| if part.len() == 2 { number(part) } else { None }).collect();
+    parsed?.try_into().ok()
 }
 
 fn number(text: &str) -> Option<u32> {
@@ -90,12 +91,12 @@ mod tests {
             ("a-b_", false),
             ("pässword", false),
         ] {
-            assert_eq!(takes("bytes", &text.into()), Some(want), "{text:?}");
+            assert_eq!(accepts("bytes", &text.into()), Some(want), "{text:?}");
         }
     }
 
     #[test]
-    fn times_are_those_of_rfc_3339() {
+    fn timestamps_follow_rfc_3339() {
         for (text, want) in [
             ("2026-01-02T03:04:05Z", true),
             ("2026-01-02T03:04:05.123456+08:00", true),
@@ -129,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn whole_numbers_may_have_an_exponent_or_a_zero_fraction() {
+    fn integers_may_have_an_exponent_or_a_zero_fraction() {
         for (value, want) in [
             (Value::Float(30.0), Some(30)),
             (Value::Float(1e3), Some(1000)),
@@ -139,7 +140,7 @@ mod tests {
             (Value::Uint(u64::MAX), None),
             (Value::from("1"), None),
         ] {
-            assert_eq!(whole(&value), want, "{value:?}");
+            assert_eq!(as_integer(&value), want, "{value:?}");
         }
     }
 }

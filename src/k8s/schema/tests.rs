@@ -1,4 +1,5 @@
-//! The rules of reading, by table: what Kubernetes takes gives no finding, what it refuses gives this one.
+//! Table-driven tests: input that Kubernetes accepts yields no diagnostic, and input that it rejects yields the
+//! expected one.
 
 use super::{Fragment, check, check_fragment, knows};
 use crate::diagnostic::source::{Sources, Span};
@@ -36,8 +37,8 @@ fn only(findings: &Diagnostics) -> &Diagnostic {
     list[0]
 }
 
-/// Checks objects that have one fault each: the object, the message and the way out.
-fn refused(rows: &[(Node, &str, Option<&str>)]) {
+/// Checks objects that have one type error each. A row is (object, message, help).
+fn assert_type_errors(rows: &[(Node, &str, Option<&str>)]) {
     for (bad, want, help) in rows {
         let findings = check(bad);
         let finding = only(&findings);
@@ -48,7 +49,7 @@ fn refused(rows: &[(Node, &str, Option<&str>)]) {
 }
 
 #[test]
-fn values_that_kubernetes_takes_give_no_finding() {
+fn valid_values_yield_no_diagnostics() {
     for good in [
         container("resources: {limits: {cpu: 1, memory: 0.5, pods: 3Gi, x: null}}"),
         container("ports: [{containerPort: 80.0}], env: null, args: [null], volumeMounts: ~"),
@@ -72,8 +73,8 @@ fn values_that_kubernetes_takes_give_no_finding() {
 }
 
 #[test]
-fn scalars_of_another_type_are_named_with_both_types() {
-    refused(&[
+fn scalar_type_errors_name_both_types() {
+    assert_type_errors(&[
         (
             container("image: y"),
             "`spec.containers[0].image` is a boolean, but a string is expected",
@@ -114,8 +115,8 @@ fn scalars_of_another_type_are_named_with_both_types() {
 }
 
 #[test]
-fn collections_and_special_scalars_of_another_type_are_named() {
-    refused(&[
+fn collection_and_format_errors_are_reported() {
+    assert_type_errors(&[
         (
             pod("volumes: {name: v}"),
             "`spec.volumes` is a mapping, but a list is expected",
@@ -184,7 +185,7 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
 }
 
 #[test]
-fn all_faults_of_an_object_are_found_at_once_and_in_order() {
+fn all_errors_are_reported_in_order() {
     let bad = pod("containerz: [], hostNetwork: 'no', containers: \
                    [{image: 1, port: 80, ports: [{containerPort: x}, y], args: [on, b, 3]}]");
     assert_eq!(
@@ -203,8 +204,8 @@ fn all_faults_of_an_object_are_found_at_once_and_in_order() {
 }
 
 #[test]
-fn parts_of_an_object_are_checked_where_they_stand_in_the_values() {
-    for (fragment, part, want) in [
+fn fragments_are_reported_at_their_values_path() {
+    for (fragment, text, want) in [
         (Fragment::Affinity, "null", None),
         (Fragment::Affinity, "{nodeAfinity: {}}", Some("unknown field `nodeAfinity` in `broker.x`")),
         (Fragment::Tolerations, "{}", Some("`broker.x` is a mapping, but a list is expected")),
@@ -221,7 +222,7 @@ fn parts_of_an_object_are_checked_where_they_stand_in_the_values() {
             Some("`broker.x.periodSeconds` is a string, but an integer of 32 bits is expected"),
         ),
     ] {
-        let findings = check_fragment(&node(part), fragment, "broker.x");
+        let findings = check_fragment(&node(text), fragment, "broker.x");
         assert_eq!(messages(&findings), want.into_iter().collect::<Vec<_>>(), "{fragment:?}");
     }
 }
@@ -233,12 +234,12 @@ fn findings_point_at_the_unknown_key_or_at_the_wrong_value() {
     let id = sources.add("pod.yaml", text);
     let pod = parse(id, text, Span::new(0, text.len()), Duplicates::LastWins).unwrap();
     let findings = check(&pod);
-    let places: Vec<_> = findings.iter().map(|finding| sources.slice(finding.location.unwrap()).unwrap()).collect();
-    assert_eq!(places, ["hostIPCC", "high", "[1]"]);
+    let excerpts: Vec<_> = findings.iter().map(|finding| sources.slice(finding.location.unwrap()).unwrap()).collect();
+    assert_eq!(excerpts, ["hostIPCC", "high", "[1]"]);
 }
 
 #[test]
-fn no_message_holds_a_value() {
+fn messages_never_include_values() {
     let secret = object("v1", "Secret", "data: {a: hunter2!}, stringData: {b: 4711}, type: [marker]");
     let findings = format!("{:?}", check(&secret));
     for value in ["hunter2", "4711", "marker"] {
@@ -247,7 +248,7 @@ fn no_message_holds_a_value() {
 }
 
 #[test]
-fn a_huge_list_is_checked_in_part_and_says_so() {
+fn a_huge_list_is_partially_checked_with_a_warning() {
     let bad = pod(&format!("containers: [{}], hostNetwork: 'no'", "{a: 1},~,".repeat(10_000)));
     let findings = check(&bad);
     let codes: Vec<_> = findings.iter().skip(4_999).map(|finding| finding.code).collect();

@@ -1,15 +1,15 @@
-//! The table of types: the kinds of objects that stand beside RocketMQ, and all that they lead to.
+//! The type table: the kinds that are commonly deployed with RocketMQ, and every type that they refer to.
 //!
-//! A line `=apps/v1 Deployment apps/v1.Deployment` gives a kind its type; a line without a blank begins a type; a line
-//! ` replicas int32` gives it a field. A shape is a scalar's word, the name of a type, `any`, or one of these behind `[]`
-//! for a list or `{}` for a map.
+//! In `types.txt`, `=apps/v1 Deployment apps/v1.Deployment` maps a kind to its type. Any other unindented line starts a
+//! type, and an indented line such as ` replicas int32` adds a field to it. A field's type is a scalar type, another
+//! type of the table, or `any`, optionally prefixed with `[]` for a list or `{}` for a map.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-static TABLE: LazyLock<Table> = LazyLock::new(|| read(include_str!("types.txt")));
+static TABLE: LazyLock<Table> = LazyLock::new(|| parse_table(include_str!("types.txt")));
 
-/// The name of a field and its shape.
+/// The name of a field and the name of its type.
 pub(super) type Field = (&'static str, &'static str);
 
 #[derive(Debug, Default)]
@@ -18,8 +18,8 @@ struct Table {
     types: BTreeMap<&'static str, Vec<Field>>,
 }
 
-/// Returns the shape of the objects of a kind, if it is known.
-pub(super) fn of_kind(api_version: &str, kind: &str) -> Option<&'static str> {
+/// Returns the type name for a kind, if the table has it.
+pub(super) fn type_of_kind(api_version: &str, kind: &str) -> Option<&'static str> {
     TABLE.kinds.get(&(api_version, kind)).copied()
 }
 
@@ -28,14 +28,15 @@ pub(super) fn fields(name: &str) -> Option<&'static [Field]> {
     TABLE.types.get(name).map(Vec::as_slice)
 }
 
-fn read(text: &'static str) -> Table {
+fn parse_table(text: &'static str) -> Table {
     let mut table = Table::default();
     let mut name = "";
     for line in text.lines().filter(|line| !line.starts_with('#')) {
         if let Some(field) = line.strip_prefix(' ') {
             table.types.entry(name).or_default().extend(field.split_once(' '));
-        } else if let Some(known) = line.strip_prefix('=') {
-            let identity = known.rsplit_once(' ').and_then(|(kind, shape)| Some((kind.split_once(' ')?, shape)));
+        } else if let Some(entry) = line.strip_prefix('=') {
+            let identity =
+                entry.rsplit_once(' ').and_then(|(kind, type_name)| Some((kind.split_once(' ')?, type_name)));
             table.kinds.extend(identity);
         } else {
             name = line;
@@ -48,17 +49,17 @@ fn read(text: &'static str) -> Table {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::k8s::schema::scalar::takes;
+    use crate::k8s::schema::scalar::accepts;
 
     #[test]
-    fn every_shape_is_a_scalar_or_a_type_of_the_table() {
-        let fields = TABLE.types.values().flatten().map(|(_, shape)| *shape);
-        let shapes: Vec<_> = fields.chain(TABLE.kinds.values().copied()).collect();
-        assert!(shapes.len() > 1_000);
-        for shape in shapes {
-            let inner = shape.trim_start_matches(['[', ']', '{', '}']);
-            let is_known = inner == "any" || takes(inner, &true.into()).is_some() || TABLE.types.contains_key(inner);
-            assert!(is_known, "{shape}");
+    fn every_referenced_type_is_defined() {
+        let fields = TABLE.types.values().flatten().map(|(_, type_name)| *type_name);
+        let type_names: Vec<_> = fields.chain(TABLE.kinds.values().copied()).collect();
+        assert!(type_names.len() > 1_000);
+        for type_name in type_names {
+            let inner = type_name.trim_start_matches(['[', ']', '{', '}']);
+            let is_known = inner == "any" || accepts(inner, &true.into()).is_some() || TABLE.types.contains_key(inner);
+            assert!(is_known, "{type_name}");
         }
     }
 }

@@ -1,28 +1,28 @@
-//! Walks a node and its type side by side, and notes fields that are unknown or have a wrong type.
+//! Walks a node along with its type, reporting unknown fields and values of the wrong type.
 
 use super::scalar;
 use super::types::{self, Field};
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
 use crate::yaml::{Entry, Node, Value, flag, whole};
 
-/// Only this many list items are checked: an item of two bytes can cause a finding of some hundred.
-const ITEM_LIMIT: usize = 10_000;
+/// The maximum number of list items to check. A two-byte item can cause a diagnostic of several hundred bytes.
+const MAX_ITEMS: usize = 10_000;
 
-/// Returns what in a node is not of its shape. `root` is the path of the node, `subject` what messages call it.
-pub(super) fn check(node: &Node, shape: &str, root: &str, subject: String) -> Diagnostics {
-    let mut walk = Walk { subject, root, steps: Vec::new(), items: 0, found: Diagnostics::new() };
-    walk.node(node, shape);
-    walk.found
+/// Checks a node against a type. `root` is the node's path, and `subject` is its name in messages.
+pub(super) fn check(node: &Node, type_name: &str, root: &str, subject: String) -> Diagnostics {
+    let mut validator = Validator { subject, root, steps: Vec::new(), items: 0, diagnostics: Diagnostics::new() };
+    validator.node(node, type_name);
+    validator.diagnostics
 }
 
-struct Walk<'a> {
+struct Validator<'a> {
     subject: String,
     root: &'a str,
-    /// The way from the root; it becomes a text only for a finding.
+    /// The path from the root. It is formatted only when a diagnostic needs it.
     steps: Vec<Step<'a>>,
-    /// The list items so far.
+    /// The number of list items visited so far.
     items: usize,
-    found: Diagnostics,
+    diagnostics: Diagnostics,
 }
 
 enum Step<'a> {
@@ -30,40 +30,40 @@ enum Step<'a> {
     Index(usize),
 }
 
-impl<'a> Walk<'a> {
-    fn node(&mut self, node: &'a Node, shape: &str) {
+impl<'a> Validator<'a> {
+    fn node(&mut self, node: &'a Node, type_name: &str) {
         if node.value == Value::Null {
             // Null is the zero value of every type.
-        } else if let Some(item) = shape.strip_prefix("[]") {
+        } else if let Some(item) = type_name.strip_prefix("[]") {
             self.items(node, item);
-        } else if let Some(value) = shape.strip_prefix("{}") {
-            self.entries(node, |walk, entry| walk.node(&entry.value, value));
-        } else if let Some(is_taken) = scalar::takes(shape, &node.value) {
-            if !is_taken {
-                self.wrong_type(node, shape);
+        } else if let Some(value) = type_name.strip_prefix("{}") {
+            self.entries(node, |validator, entry| validator.node(&entry.value, value));
+        } else if let Some(is_accepted) = scalar::accepts(type_name, &node.value) {
+            if !is_accepted {
+                self.wrong_type(node, type_name);
             }
-        } else if let Some(known) = types::fields(shape) {
-            self.entries(node, |walk, entry| match of(known, &entry.key) {
-                Some(shape) => walk.node(&entry.value, shape),
-                None => walk.unknown_field(entry, known),
+        } else if let Some(fields) = types::fields(type_name) {
+            self.entries(node, |validator, entry| match field_type(fields, &entry.key) {
+                Some(type_name) => validator.node(&entry.value, type_name),
+                None => validator.unknown_field(entry, fields),
             });
         }
     }
 
-    fn items(&mut self, node: &'a Node, shape: &str) {
+    fn items(&mut self, node: &'a Node, type_name: &str) {
         let Some(items) = node.as_sequence() else { return self.wrong_type(node, "[]") };
         for (index, item) in items.iter().enumerate() {
             self.items += 1;
-            if self.items == ITEM_LIMIT + 1 {
+            if self.items == MAX_ITEMS + 1 {
                 let message =
-                    say!("{} has more than {} list items: the others are not checked", self.subject, ITEM_LIMIT);
-                self.note(Diagnostic::warning(code::UNCHECKED_OBJECT, message).at(node.location), None);
+                    say!("{} has more than {} list items: the others are not checked", self.subject, MAX_ITEMS);
+                self.report(Diagnostic::warning(code::UNCHECKED_OBJECT, message).at(node.location), None);
             }
-            if self.items > ITEM_LIMIT {
+            if self.items > MAX_ITEMS {
                 return;
             }
             self.steps.push(Step::Index(index));
-            self.node(item, shape);
+            self.node(item, type_name);
             self.steps.pop();
         }
     }
@@ -77,46 +77,46 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn unknown_field(&mut self, entry: &Entry, known: &[Field]) {
+    fn unknown_field(&mut self, entry: &Entry, fields: &[Field]) {
         let message = say!("unknown field `{}` in {}", entry.key, self.subject);
-        let near = nearest(&entry.key, known.iter().map(|(name, _)| *name));
+        let suggestion = nearest(&entry.key, fields.iter().map(|(name, _)| *name));
         let finding = Diagnostic::error(code::UNKNOWN_FIELD, message).at(entry.key_location);
-        self.note(finding, near.map(|name| say!("did you mean `{}`?", name)));
+        self.report(finding, suggestion.map(|name| say!("did you mean `{}`?", name)));
     }
 
-    /// The message names types only: the value may be a secret.
-    fn wrong_type(&mut self, node: &Node, shape: &str) {
-        let (path, wanted) = (self.path(), in_words(shape));
-        let message = match (&node.value, shape) {
-            // The type is right, and only the content does not fit.
+    /// Reports a type error. The message omits the value, which may be a secret.
+    fn wrong_type(&mut self, node: &Node, type_name: &str) {
+        let (path, expected) = (self.path(), describe_type(type_name));
+        let message = match (&node.value, type_name) {
+            // The YAML type is right, but the content is invalid or out of range.
             (Value::String(_), "bytes" | "time")
             | (Value::Int(_) | Value::Uint(_), "int32" | "int64" | "int-or-string") => {
-                say!("`{}` is not {}", path, wanted)
+                say!("`{}` is not {}", path, expected)
             }
-            (found, _) => say!("`{}` is {}, but {} is expected", path, found.type_name(), wanted),
+            (actual, _) => say!("`{}` is {}, but {} is expected", path, actual.type_name(), expected),
         };
         let finding = Diagnostic::error(code::WRONG_FIELD_TYPE, message).at(node.location);
-        self.note(finding, way_out(&node.value, shape).map(Sentence::from));
+        self.report(finding, type_error_help(&node.value, type_name).map(Sentence::from));
     }
 
-    fn note(&mut self, finding: Diagnostic, help: Option<Sentence>) {
-        self.found.push(help.into_iter().fold(finding.path(self.path()), Diagnostic::help));
+    fn report(&mut self, finding: Diagnostic, help: Option<Sentence>) {
+        self.diagnostics.push(help.into_iter().fold(finding.path(self.path()), Diagnostic::help));
     }
 
     /// Returns the path as the API server prints it: `spec.containers[0].image`, `metadata.labels[a.b/c]`.
     fn path(&self) -> String {
-        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+        let is_identifier_char = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
         self.steps.iter().fold(self.root.to_owned(), |path, step| match step {
             Step::Index(index) => format!("{path}[{index}]"),
-            Step::Key(key) if key.is_empty() || !key.bytes().all(is_plain) => format!("{path}[{key}]"),
+            Step::Key(key) if key.is_empty() || !key.bytes().all(is_identifier_char) => format!("{path}[{key}]"),
             Step::Key(key) if path.is_empty() => (*key).to_owned(),
             Step::Key(key) => format!("{path}.{key}"),
         })
     }
 }
 
-fn in_words(shape: &str) -> &'static str {
-    match shape {
+fn describe_type(type_name: &str) -> &'static str {
+    match type_name {
         "boolean" => "a boolean",
         "bytes" => "base64 text",
         "int32" => "an integer of 32 bits",
@@ -130,8 +130,8 @@ fn in_words(shape: &str) -> &'static str {
     }
 }
 
-fn way_out(value: &Value, shape: &str) -> Option<&'static str> {
-    Some(match (value, shape) {
+fn type_error_help(value: &Value, type_name: &str) -> Option<&'static str> {
+    Some(match (value, type_name) {
         (Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::Float(_), "string" | "time") => {
             "put the value in quotes"
         }
@@ -143,19 +143,19 @@ fn way_out(value: &Value, shape: &str) -> Option<&'static str> {
     })
 }
 
-/// Takes the quotes away from every number and boolean in a node, as its shape asks.
-pub(crate) fn unquote(node: &mut Node, shape: &str) {
-    let value = match (&mut node.value, shape) {
+/// Converts quoted numbers and booleans to the types that the schema expects, recursively.
+pub(crate) fn unquote(node: &mut Node, type_name: &str) {
+    let value = match (&mut node.value, type_name) {
         (Value::String(text), "boolean") => flag(text).map(Value::Bool),
         (Value::String(text), "int32" | "int64") => whole(text).map(Value::Int),
         (Value::Sequence(items), _) => {
-            let shape = shape.strip_prefix("[]").unwrap_or_default();
-            return items.iter_mut().for_each(|item| unquote(item, shape));
+            let type_name = type_name.strip_prefix("[]").unwrap_or_default();
+            return items.iter_mut().for_each(|item| unquote(item, type_name));
         }
         (Value::Mapping(mapping), _) => {
-            let (each, known) = (shape.strip_prefix("{}"), types::fields(shape).unwrap_or_default());
+            let (value_type, fields) = (type_name.strip_prefix("{}"), types::fields(type_name).unwrap_or_default());
             return mapping.iter_mut().for_each(|entry| {
-                unquote(&mut entry.value, each.or_else(|| of(known, &entry.key)).unwrap_or_default());
+                unquote(&mut entry.value, value_type.or_else(|| field_type(fields, &entry.key)).unwrap_or_default());
             });
         }
         _ => None,
@@ -165,6 +165,6 @@ pub(crate) fn unquote(node: &mut Node, shape: &str) {
     }
 }
 
-fn of(known: &[Field], key: &str) -> Option<&'static str> {
-    known.iter().find(|(name, _)| *name == key).map(|(_, shape)| *shape)
+fn field_type(fields: &[Field], key: &str) -> Option<&'static str> {
+    fields.iter().find(|(name, _)| *name == key).map(|(_, type_name)| *type_name)
 }

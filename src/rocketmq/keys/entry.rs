@@ -1,18 +1,18 @@
-//! One line of the data: reading it and finding it.
+//! Parses and looks up the lines of the key data files.
 
 use std::cmp::Ordering;
 use std::fmt;
 
 use super::super::Version;
 
-/// A class of RocketMQ that reads keys of a config file.
+/// A RocketMQ class that reads keys from a config file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ConfigClass {
-    /// Keys and presets of `BrokerStartup` itself.
+    /// The keys that `BrokerStartup` reads itself, and the defaults that it overrides.
     BrokerStartup,
-    /// Presets of `NamesrvStartup`.
+    /// The defaults that `NamesrvStartup` overrides.
     NamesrvStartup,
-    /// Presets of `ControllerStartup`.
+    /// The defaults that `ControllerStartup` overrides.
     ControllerStartup,
     /// `common/.../BrokerConfig.java` with the `BrokerIdentity` that it inherits from.
     BrokerConfig,
@@ -37,7 +37,7 @@ pub enum ConfigClass {
 }
 
 impl ConfigClass {
-    /// Returns the lines of this class, in byte order of the keys.
+    /// Returns the data lines of this class, sorted bytewise by key.
     pub(super) fn text(self) -> &'static str {
         match self {
             Self::BrokerStartup => {
@@ -60,7 +60,7 @@ impl ConfigClass {
         }
     }
 
-    /// Returns the lines of one key: several when its type or default changed.
+    /// Returns the data lines for a key. There are several if its type or default changed between versions.
     pub(super) fn lines(self, name: &str) -> impl Iterator<Item = Line> {
         let text = self.text();
         let rest = text.get(lower_bound(text, name)..).unwrap_or_default();
@@ -68,7 +68,7 @@ impl ConfigClass {
     }
 }
 
-/// What a value of a key has to be.
+/// The type of a config key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyType {
     /// `true` or `false`.
@@ -79,43 +79,43 @@ pub enum KeyType {
     Long,
     /// A Java `double`.
     Double,
-    /// Any text.
+    /// A Java `String`.
     String,
-    /// One of a few words.
+    /// One of a fixed set of values.
     Enum(Choices),
 }
 
-/// The words of an enum key, as the jar lists them; numbers that RocketMQ takes for them stand at the end.
+/// The values of an enum key, in the jar's order, followed by any numeric aliases that RocketMQ accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choices(&'static str);
 
 impl Choices {
-    /// Returns every text that is read, in order.
+    /// Returns every accepted value, in order.
     pub fn iter(self) -> impl Iterator<Item = &'static str> {
         self.0.split('|')
     }
 
-    /// Returns the words without the numbers that stand for them.
+    /// Returns the value names, without their numeric aliases.
     pub fn words(self) -> impl Iterator<Item = &'static str> {
         self.iter().filter(|choice| choice.parse::<u8>().is_err())
     }
 }
 
-/// The value of a key that no file sets.
+/// The default value of a config key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DefaultValue {
-    /// This text.
+    /// A constant.
     Value(&'static str),
-    /// Derived from the machine: processors, home folder, addresses, environment.
+    /// Derived from the host: CPU count, home directory, addresses or environment.
     Computed,
-    /// None at all.
+    /// Java's `null`.
     Null,
 }
 
 /// A key of a config file in one version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Key {
-    /// The spelling, which is case-exact.
+    /// The case-sensitive name.
     pub name: &'static str,
     /// The type of its value.
     pub kind: KeyType,
@@ -126,23 +126,23 @@ pub struct Key {
 }
 
 impl Key {
-    /// Returns true when the class takes it as text, which later versions trim: words out of a list are text, too.
+    /// Returns true for string and enum keys, whose values RocketMQ 5.2.0 and later trim.
     pub(crate) fn is_text(&self) -> bool {
         matches!(self.kind, KeyType::String | KeyType::Enum(_))
     }
 }
 
-/// Versions from one table to another, both included.
+/// An inclusive range of versions that have key tables.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VersionRange {
-    /// The first one; nothing when the key was there before the oldest table.
+    /// The first version, or `None` if the range includes the oldest table.
     pub first: Option<Version>,
-    /// The last one; nothing when the key is still there in the newest table.
+    /// The last version, or `None` if the range includes the newest table.
     pub last: Option<Version>,
 }
 
 impl VersionRange {
-    /// Returns true when the version lies inside.
+    /// Returns true if the version is in the range.
     pub fn contains(self, version: Version) -> bool {
         self.first.is_none_or(|first| first <= version) && self.last.is_none_or(|last| version <= last)
     }
@@ -174,7 +174,7 @@ pub(super) struct Line {
 }
 
 impl Line {
-    /// Returns the lines of a text in order.
+    /// Parses all lines of a data file, in order.
     pub(super) fn all(text: &'static str) -> impl Iterator<Item = Self> {
         text.lines().filter_map(Self::parse)
     }
@@ -187,29 +187,29 @@ impl Line {
 
     /// Returns the key that this line describes.
     pub(super) fn key(self, class: ConfigClass) -> Key {
-        Key { name: self.name, kind: kind(self.kind), default: default_value(self.default), class }
+        Key { name: self.name, kind: parse_type(self.kind), default: parse_default(self.default), class }
     }
 }
 
-fn kind(word: &'static str) -> KeyType {
-    match word {
+fn parse_type(field: &'static str) -> KeyType {
+    match field {
         "bool" => KeyType::Bool,
         "int" => KeyType::Int,
         "long" => KeyType::Long,
         "double" => KeyType::Double,
-        _ => word.strip_prefix("enum ").map_or(KeyType::String, |choices| KeyType::Enum(Choices(choices))),
+        _ => field.strip_prefix("enum ").map_or(KeyType::String, |choices| KeyType::Enum(Choices(choices))),
     }
 }
 
-fn default_value(word: &'static str) -> DefaultValue {
-    match word.strip_prefix('=') {
+fn parse_default(field: &'static str) -> DefaultValue {
+    match field.strip_prefix('=') {
         Some(text) => DefaultValue::Value(text),
-        None if word == "computed" => DefaultValue::Computed,
+        None if field == "computed" => DefaultValue::Computed,
         None => DefaultValue::Null,
     }
 }
 
-/// Returns the offset of the first line whose key is not below `name`.
+/// Binary-searches for the offset of the first line whose key is not less than `name`.
 fn lower_bound(text: &str, name: &str) -> usize {
     let (mut low, mut high) = (0, text.len());
     while low < high {

@@ -1,16 +1,16 @@
-//! Every key that a RocketMQ config file may hold, by version: type, default and the class that reads it.
+//! The keys of RocketMQ's config files by version, each with its type, its default and the class that reads it.
 //!
-//! RocketMQ ignores an unknown key and an unreadable value without a word, so these tables are what a typo meets first.
-//! They come from the config classes of the released jars by reflection: `cargo xtask keys` writes `data/*.txt`,
-//! `cargo xtask keys --check` compares, and `cargo xtask rocketmq VERSION` adds a version.
+//! RocketMQ silently ignores unknown keys and unparsable values, so these tables are the only check for typos.
+//! They are extracted by reflection from the config classes of the released jars: `cargo xtask keys` writes
+//! `data/*.txt`, `cargo xtask keys --check` verifies them, and `cargo xtask rocketmq VERSION` adds a version.
 //!
-//! `data/releases.txt` lists the versions, oldest first, each with the jars of its config classes that were published.
-//! What has no jar is as the tables had it: `ProxyConfig` of 5.1.4 and 5.3.0 is from source (the class of the tag,
-//! compiled), `ProxyConfig` and `AuthConfig` of 5.5.1 are those of 5.5.0.
+//! `data/releases.txt` lists the versions, oldest first, each with the published jars that hold its config classes.
+//! A class without a published jar keeps its existing entries: `ProxyConfig` of 5.1.4 and 5.3.0 was compiled from the
+//! release tag, and `ProxyConfig` and `AuthConfig` of 5.5.1 are taken from 5.5.0.
 //!
-//! A line of a data file is `key TAB type TAB versions TAB default`, in byte order of the keys.
-//! Versions are `FIRST..LAST`, both included, an open end reaches the oldest or newest table; a default is `=TEXT`,
-//! `null`, or `computed` from the machine (processors, home folder, addresses, environment).
+//! Each line of a data file is `key TAB type TAB versions TAB default`, sorted bytewise by key.
+//! Versions are an inclusive range `FIRST..LAST`, where an open end extends to the oldest or newest table. A default is
+//! `=TEXT`, `null`, or `computed` from the host (CPU count, home directory, addresses, environment).
 //!
 //! **Invariant:** a lookup searches the embedded text in place; nothing is parsed or built up front.
 
@@ -19,7 +19,7 @@ mod renames;
 mod table;
 mod value;
 
-/// Returns what a key does, in English and in Chinese, where people ask about it often.
+/// Returns the English and Chinese descriptions of a key. Only commonly used keys have them.
 pub fn about(key: &str) -> Option<[&'static str; 2]> {
     let mut lines = include_str!("about.txt").lines().skip(1);
     lines.by_ref().find(|line| *line == key)?;

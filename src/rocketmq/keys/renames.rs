@@ -1,6 +1,7 @@
 //! Config keys that RocketMQ has renamed.
 //!
-//! Sources: `ProxyConfig.java` and `MessageStoreConfig.java` at the release tags. The tests compare them with the tables.
+//! Sources: `ProxyConfig.java` and `MessageStoreConfig.java` at the release tags. The tests compare them with the
+//! tables.
 
 use super::super::Version;
 use super::ConfigFile::{self, Broker, Proxy};

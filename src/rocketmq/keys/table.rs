@@ -1,4 +1,4 @@
-//! The tables by version and by file.
+//! Looks up config keys by RocketMQ version and config file.
 
 use std::fmt;
 
@@ -10,7 +10,7 @@ fn versions() -> impl DoubleEndedIterator<Item = Version> {
     include_str!("data/releases.txt").lines().filter_map(|line| Version::parse(line.split(' ').next()?))
 }
 
-/// A config file, by the program that reads it.
+/// A RocketMQ config file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConfigFile {
     /// `broker.conf`.
@@ -24,7 +24,7 @@ pub enum ConfigFile {
 }
 
 impl ConfigFile {
-    /// Returns the classes that the file is applied to; where two know a key, the first one says its default.
+    /// Returns the classes that read this file. If several have the same key, the first one determines its default.
     ///
     /// `BrokerStartup.java`, `NamesrvStartup.java`, `ControllerStartup.java` of 4.9.3, 5.0.0, 5.1.4, 5.3.3.
     /// `AuthConfig` is filled from 5.3.0 on; a name server reads the controller's keys only when it embeds one.
@@ -75,7 +75,7 @@ impl Table {
         self.version
     }
 
-    /// Returns the key of this spelling, if the program that reads the file knows it.
+    /// Looks up a key of the given file by its exact name.
     pub fn key(self, file: ConfigFile, name: &str) -> Option<Key> {
         file.classes(self.version).iter().find_map(|class| {
             let line = class.lines(name).find(|line| line.versions.contains(self.version))?;
@@ -83,12 +83,12 @@ impl Table {
         })
     }
 
-    /// Returns every key of the file once, class by class, in byte order within a class.
+    /// Returns every key of the file once, grouped by class and sorted bytewise within each class.
     pub fn keys(self, file: ConfigFile) -> impl Iterator<Item = Key> {
         file.classes(self.version).iter().flat_map(move |class| {
-            let held = Line::all(class.text()).filter(move |line| line.versions.contains(self.version));
+            let lines = Line::all(class.text()).filter(move |line| line.versions.contains(self.version));
             let is_first = move |key: &Key| self.key(file, key.name).is_some_and(|first| first.class == *class);
-            held.map(|line| line.key(*class)).filter(is_first)
+            lines.map(|line| line.key(*class)).filter(is_first)
         })
     }
 
@@ -102,24 +102,24 @@ impl Table {
         self.keys(ConfigFile::Broker)
     }
 
-    /// Returns why this table lacks a key that others have; nothing when it has the key or when none has it.
+    /// Returns why this version lacks a key, or `None` if this version has the key or no version has it.
     pub fn absence(self, file: ConfigFile, name: &str) -> Option<Absence> {
         let ranges = versions_with(file, name);
         if ranges.iter().any(|range| range.contains(self.version)) {
             return None;
         }
-        let coming = ranges.iter().filter_map(|range| range.first).find(|first| *first > self.version);
-        let gone = || ranges.iter().filter_map(|range| range.last).filter(|last| *last < self.version).max();
-        coming.map(Absence::Until).or_else(|| Some(Absence::Since(after(gone()?)?)))
+        let added_in = ranges.iter().filter_map(|range| range.first).find(|first| *first > self.version);
+        let last_supported = || ranges.iter().filter_map(|range| range.last).filter(|last| *last < self.version).max();
+        added_in.map(Absence::Until).or_else(|| Some(Absence::Since(next_version(last_supported()?)?)))
     }
 }
 
 /// Why a version lacks a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Absence {
-    /// It comes with this version.
+    /// The key was added in this later version.
     Until(Version),
-    /// It is gone with this version.
+    /// The key was removed in this version.
     Since(Version),
 }
 
@@ -132,26 +132,26 @@ impl fmt::Display for Absence {
     }
 }
 
-/// Which table speaks for a version.
+/// The key table that applies to a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TableMatch {
-    /// Its own.
+    /// The table of exactly this version.
     Exact(Table),
-    /// The nearest older one; what is unknown to it may be new.
+    /// The nearest older table. A key that it lacks may have been added since.
     Older {
         /// The table.
         table: Table,
         /// The version of the next table.
         newer: Version,
     },
-    /// The newest table, of an older version with the same first number.
+    /// The newest table, which is older than the version but has the same major version.
     Newest(Table),
-    /// None: it is older than every table.
+    /// No table: the version is older than every table.
     TooOld {
         /// The oldest version with a table.
         nearest: Version,
     },
-    /// None: it is newer than every table.
+    /// No table: the major version is newer than that of every table.
     TooNew {
         /// The newest version with a table.
         nearest: Version,
@@ -168,10 +168,10 @@ impl TableMatch {
     }
 }
 
-/// Returns the table that speaks for a version.
+/// Returns the key table that applies to a version.
 pub fn for_version(version: Version) -> TableMatch {
     let older = versions().rev().find(|known| *known <= version);
-    match (older, after(version)) {
+    match (older, next_version(version)) {
         (None, nearest) => TableMatch::TooOld { nearest: nearest.unwrap_or(version) },
         (Some(known), _) if known == version => TableMatch::Exact(Table { version }),
         (Some(known), None) if known.major == version.major => TableMatch::Newest(Table { version: known }),
@@ -180,7 +180,7 @@ pub fn for_version(version: Version) -> TableMatch {
     }
 }
 
-/// Returns the versions in which the file may hold this key, oldest first; empty when none knows it.
+/// Returns the version ranges in which the file has this key, oldest first. The list is empty for an unknown key.
 pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
     let all: Vec<Version> = versions().collect();
     let has = |version: &Version| Table { version: *version }.key(file, name).is_some();
@@ -191,7 +191,7 @@ pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
         .collect()
 }
 
-fn after(version: Version) -> Option<Version> {
+fn next_version(version: Version) -> Option<Version> {
     versions().find(|known| *known > version)
 }
 
@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn odd_spellings_are_those_of_the_setters() {
+    fn key_names_follow_the_java_setters() {
         for name in ["enableBatchPush", "dLegerPeers", "enableDLegerCommitLog", "brokerIP1", "isolateLogEnable"] {
             assert!(table("4.9.7").broker_key(name).is_some(), "{name}");
         }
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn presets_of_the_startup_win_over_the_class() {
+    fn startup_defaults_override_class_defaults() {
         let port = |version, file| table(version).key(file, "listenPort").map(|key| key.default);
         assert_eq!(port("5.5.0", ConfigFile::Broker), Some(DefaultValue::Value("10911")));
         assert_eq!(port("4.9.3", ConfigFile::NameServer), Some(DefaultValue::Value("9876")));
@@ -255,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn inherited_setters_and_machine_defaults_are_known() {
+    fn inherited_setters_and_computed_defaults_are_known() {
         let name = table("5.5.0").broker_key("brokerName").unwrap();
         assert_eq!(
             (name.kind, name.default, name.class),

@@ -1,19 +1,19 @@
-//! Whether RocketMQ reads a text as it was meant.
+//! Checks that RocketMQ will parse a config value as intended.
 
 use std::fmt;
 
 use super::entry::{Choices, Key, KeyType};
 
-/// Why a value would not be read as it is written.
+/// The reason why RocketMQ would misread a config value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueProblem {
-    /// Blanks at an end: kept by the reader, so that numbers and words no longer match.
+    /// Leading or trailing whitespace. RocketMQ keeps it, so numbers and enum values fail to parse.
     OuterBlanks,
     /// A line break or another control character.
     ControlCharacter(char),
     /// Not a boolean: RocketMQ reads it as `false`.
     NotBool,
-    /// A boolean in another case: RocketMQ reads it, but shows it in lower case.
+    /// A boolean that is not lower case: RocketMQ accepts it, but reports it in lower case.
     BoolCase(bool),
     /// Not a Java `int`: RocketMQ keeps the default.
     NotInt,
@@ -21,11 +21,11 @@ pub enum ValueProblem {
     NotLong,
     /// Not a decimal number: RocketMQ keeps the default.
     NotDouble,
-    /// None of the words: RocketMQ keeps the default.
+    /// Not a value of the enum: RocketMQ keeps the default.
     NotOneOf(Choices),
-    /// Not the hours at which old messages are deleted: RocketMQ deletes none, even when the disk is full.
+    /// Not a valid list of hours for `deleteWhen`: RocketMQ deletes no messages, even when the disk is full.
     NotHours,
-    /// Messages are kept for no time.
+    /// The retention, `fileReservedTime`, is zero or negative.
     KeepsNothing,
 }
 
@@ -33,15 +33,15 @@ impl fmt::Display for ValueProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::OuterBlanks => write!(f, "expected no blank at either end"),
-            Self::ControlCharacter(found) => write!(f, "expected one line of text, found the character {found:?}"),
+            Self::ControlCharacter(ch) => write!(f, "expected one line of text, found the character {ch:?}"),
             Self::NotBool => write!(f, "expected `true` or `false`"),
             Self::BoolCase(value) => write!(f, "expected `{value}` in lower case"),
             Self::NotInt => write!(f, "expected a whole number from {} to {}", i32::MIN, i32::MAX),
             Self::NotLong => write!(f, "expected a whole number from {} to {}", i64::MIN, i64::MAX),
             Self::NotDouble => write!(f, "expected a decimal number"),
             Self::NotOneOf(choices) => {
-                let words: Vec<String> = choices.words().map(|word| format!("`{word}`")).collect();
-                write!(f, "expected one of {}", words.join(", "))
+                let names: Vec<String> = choices.words().map(|name| format!("`{name}`")).collect();
+                write!(f, "expected one of {}", names.join(", "))
             }
             Self::NotHours => write!(f, "expected hours from 0 to 23, with `;` between them"),
             Self::KeepsNothing => write!(f, "expected a whole number from 1"),
@@ -49,21 +49,21 @@ impl fmt::Display for ValueProblem {
     }
 }
 
-/// Checks a value by the rules of `MixAll.properties2Object` (4.9.3 `common/.../MixAll.java:317`), which has no way to complain.
+/// Checks a value against `MixAll.properties2Object` (4.9.3 `common/.../MixAll.java:317`), which never reports errors.
 ///
-/// Outer blanks are refused for every type: 4.9.3 to 5.1.4 keep them, later versions trim text only.
+/// Surrounding whitespace is rejected for every type: 4.9.3 to 5.1.4 keep it, and later versions trim only strings.
 ///
 /// # Errors
 ///
-/// Returns the first reason why the value would be read as something else.
+/// Returns the first reason why RocketMQ would misread the value.
 pub fn check_value(key: &Key, text: &str) -> Result<(), ValueProblem> {
-    if let Some(found) = text.chars().find(|character| character.is_control()) {
-        return Err(ValueProblem::ControlCharacter(found));
+    if let Some(ch) = text.chars().find(|character| character.is_control()) {
+        return Err(ValueProblem::ControlCharacter(ch));
     }
     if text.trim() != text {
         return Err(ValueProblem::OuterBlanks);
     }
-    let require = |is_read: bool, problem| if is_read { Ok(()) } else { Err(problem) };
+    let require = |is_valid: bool, problem| if is_valid { Ok(()) } else { Err(problem) };
     match key.kind {
         KeyType::String if key.name == "deleteWhen" => require(are_hours(text), ValueProblem::NotHours),
         KeyType::String => Ok(()),
@@ -87,14 +87,14 @@ fn check_bool(text: &str) -> Result<(), ValueProblem> {
     }
 }
 
-/// As `UtilAll.isItTimeToDo` reads them; an hour that it cannot read ends every run that would delete files.
+/// Validates hours as `UtilAll.isItTimeToDo` parses them. An unparsable hour aborts every cleanup run.
 fn are_hours(text: &str) -> bool {
     text.trim_end_matches(';').split(';').all(|hour| hour.parse::<u8>().is_ok_and(|hour| hour < 24))
 }
 
 fn is_decimal(text: &str) -> bool {
-    let is_plain = |byte: u8| byte.is_ascii_digit() || matches!(byte, b'+' | b'-' | b'.' | b'e' | b'E');
-    text.bytes().all(is_plain) && text.parse::<f64>().is_ok_and(f64::is_finite)
+    let is_numeric_char = |byte: u8| byte.is_ascii_digit() || matches!(byte, b'+' | b'-' | b'.' | b'e' | b'E');
+    text.bytes().all(is_numeric_char) && text.parse::<f64>().is_ok_and(f64::is_finite)
 }
 
 #[cfg(test)]
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn misread_values_are_refused() {
+    fn misread_values_are_rejected() {
         for (name, text, want) in [
             ("listenPort", "10911 ", ValueProblem::OuterBlanks),
             ("listenPort", "2147483648", ValueProblem::NotInt),
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_for_words_are_taken_but_not_advertised() {
+    fn numeric_enum_aliases_are_not_suggested() {
         let problem = check("metricsExporterType", "PROMETHEUS").unwrap_err().to_string();
         assert_eq!(problem, "expected one of `DISABLE`, `OTLP_GRPC`, `PROM`, `LOG`");
     }

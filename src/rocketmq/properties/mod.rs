@@ -1,7 +1,7 @@
-//! The `.properties` text in which brokers, name servers and controllers keep their configuration.
+//! The Java `.properties` format of broker, name server and controller config files.
 //!
-//! The reader is `java.util.Properties.load`: bytes are ISO-8859-1, a backslash escapes, blanks around the separator
-//! are dropped and blanks at the end of a line are kept.
+//! RocketMQ parses them with `java.util.Properties.load`: the encoding is ISO-8859-1, a backslash starts an escape,
+//! whitespace around the separator is dropped, and trailing whitespace is kept.
 
 mod read;
 
@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 
 pub use read::{Entry, read};
 
-/// Returns a file: one `key=value` a line, in the given order.
+/// Serializes entries in the given order, one `key=value` per line.
 pub fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     let mut text = String::new();
     for (key, value) in entries {
@@ -19,12 +19,12 @@ pub fn write<'a>(entries: impl IntoIterator<Item = (&'a str, &'a str)>) -> Strin
     text
 }
 
-/// Returns a value as it has to be written behind `key=`, so that it is read back as it is.
+/// Escapes a value so that Java reads it back unchanged.
 pub fn escape_value(value: &str) -> Cow<'_, str> {
     escape(value, |index, character| character == '\\' || (index == 0 && character == ' '))
 }
 
-/// Returns a key as it has to be written before `=`, so that it is read back as it is.
+/// Escapes a key so that Java reads it back unchanged.
 pub fn escape_key(key: &str) -> Cow<'_, str> {
     escape(key, |_, character| matches!(character, '\\' | ' ' | '=' | ':' | '#' | '!'))
 }
@@ -39,14 +39,14 @@ fn escape(text: &str, needs_backslash: fn(usize, char) -> bool) -> Cow<'_, str> 
         match character {
             c if needs_backslash(index, c) => escaped.extend(['\\', c]),
             c if is_printable(c) => escaped.push(c),
-            c => push_units(&mut escaped, c),
+            c => push_unicode_escapes(&mut escaped, c),
         }
     }
     Cow::Owned(escaped)
 }
 
-/// Writes a character as its UTF-16 units: the only spelling of it that does not depend on the encoding of the file.
-fn push_units(text: &mut String, character: char) {
+/// Writes a character as `\uXXXX` escapes, the only form that does not depend on the file's encoding.
+fn push_unicode_escapes(text: &mut String, character: char) {
     for unit in character.encode_utf16(&mut [0; 2]) {
         // Writing into a string cannot fail.
         let _ = write!(text, "\\u{unit:04X}");

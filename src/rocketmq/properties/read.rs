@@ -1,61 +1,61 @@
-//! Reads a file as `java.util.Properties.load` does, and tells where each entry stands.
+//! Parses a properties file as `java.util.Properties.load` does, recording the position of each entry.
 
 use std::ops::Range;
 
-/// One key with its value.
+/// A key-value pair.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The key, without escapes.
+    /// The unescaped key.
     pub key: String,
-    /// The value, without escapes; blanks at its end are part of it.
+    /// The unescaped value, including trailing whitespace.
     pub value: String,
-    /// The bytes of its line, or lines where a backslash ends one, with the last line end.
+    /// The byte range of the entry's line and any continuation lines, including the final line ending.
     pub lines: Range<usize>,
-    /// The bytes of the value as it is written.
+    /// The byte range of the raw value.
     pub written: Range<usize>,
-    /// The number of its first line, from 1.
+    /// The one-based number of the entry's first line.
     pub line: usize,
 }
 
-/// Returns the entries of a file in order; of a key that stands twice the last one counts.
+/// Returns the entries of a file in order, including duplicate keys. In Java, the last duplicate wins.
 pub fn read(text: &str) -> Vec<Entry> {
     let mut entries = Vec::new();
     let (mut start, mut line) = (0, 1);
     while start < text.len() {
-        let first = natural(text, start);
-        let head = text.get(first.clone()).unwrap_or_default().trim_start_matches(is_blank);
+        let first = physical_line(text, start);
+        let head = text.get(first.clone()).unwrap_or_default().trim_start_matches(is_whitespace);
         let is_entry = !head.is_empty() && !head.starts_with(['#', '!']);
         let mut end = first.end;
-        while is_entry && is_continued(text, start..end) && past_end(text, end) < text.len() {
-            end = natural(text, past_end(text, end)).end;
+        while is_entry && is_continued(text, start..end) && next_line_start(text, end) < text.len() {
+            end = physical_line(text, next_line_start(text, end)).end;
         }
-        let next = past_end(text, end);
+        let next = next_line_start(text, end);
         if is_entry {
-            entries.push(entry(text, start..end, start..next, line));
+            entries.push(parse_entry(text, start..end, start..next, line));
         }
-        line += count_ends(text.get(start..next).unwrap_or_default());
+        line += count_line_endings(text.get(start..next).unwrap_or_default());
         start = next;
     }
     entries
 }
 
-fn is_blank(character: char) -> bool {
+fn is_whitespace(character: char) -> bool {
     matches!(character, ' ' | '\t' | '\u{c}')
 }
 
-/// Returns a line without its end.
-fn natural(text: &str, start: usize) -> Range<usize> {
+/// Returns the range of the physical line at `start`, without its line ending.
+fn physical_line(text: &str, start: usize) -> Range<usize> {
     let rest = text.get(start..).unwrap_or_default();
     start..start + rest.find(['\n', '\r']).unwrap_or(rest.len())
 }
 
-/// Returns where the next line begins.
-fn past_end(text: &str, end: usize) -> usize {
+/// Returns the start of the next line, given the end of the current one.
+fn next_line_start(text: &str, end: usize) -> usize {
     let rest = text.get(end..).unwrap_or_default();
     end + if rest.starts_with("\r\n") { 2 } else { usize::from(!rest.is_empty()) }
 }
 
-fn count_ends(text: &str) -> usize {
+fn count_line_endings(text: &str) -> usize {
     text.matches('\n').count() + text.replace("\r\n", "").matches('\r').count()
 }
 
@@ -65,24 +65,24 @@ fn is_continued(text: &str, range: Range<usize>) -> bool {
     backslashes % 2 == 1
 }
 
-fn entry(text: &str, written: Range<usize>, lines: Range<usize>, line: usize) -> Entry {
-    let whole = text.get(written.clone()).unwrap_or_default();
-    let start = whole.len() - whole.trim_start_matches(is_blank).len();
-    let key_end = start + key_length(whole.get(start..).unwrap_or_default());
-    let behind = whole.get(key_end..).unwrap_or_default();
-    let rest = behind.trim_start_matches(is_blank);
-    let rest = rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start_matches(is_blank);
-    let value_start = written.start + whole.len() - rest.len();
+fn parse_entry(text: &str, written: Range<usize>, lines: Range<usize>, line: usize) -> Entry {
+    let logical_line = text.get(written.clone()).unwrap_or_default();
+    let start = logical_line.len() - logical_line.trim_start_matches(is_whitespace).len();
+    let key_end = start + key_length(logical_line.get(start..).unwrap_or_default());
+    let after_key = logical_line.get(key_end..).unwrap_or_default();
+    let rest = after_key.trim_start_matches(is_whitespace);
+    let rest = rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start_matches(is_whitespace);
+    let value_start = written.start + logical_line.len() - rest.len();
     Entry {
-        key: unescaped(whole.get(start..key_end).unwrap_or_default()),
-        value: unescaped(rest),
+        key: unescape(logical_line.get(start..key_end).unwrap_or_default()),
+        value: unescape(rest),
         lines,
         written: value_start..written.end,
         line,
     }
 }
 
-/// Returns where the key ends: at the first separator that no backslash precedes.
+/// Returns the length of the key, which ends at the first unescaped separator.
 fn key_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (at, character) in text.char_indices() {
@@ -90,19 +90,19 @@ fn key_length(text: &str) -> usize {
             _ if is_escaped => is_escaped = false,
             '\\' => is_escaped = true,
             '=' | ':' => return at,
-            found if is_blank(found) => return at,
+            ch if is_whitespace(ch) => return at,
             _ => {}
         }
     }
     text.len()
 }
 
-fn unescaped(text: &str) -> String {
+fn unescape(text: &str) -> String {
     let mut units: Vec<u16> = Vec::with_capacity(text.len());
     let mut rest = text.chars();
     while let Some(character) = rest.next() {
-        let found = if character == '\\' { rest.next() } else { Some(character) };
-        match (character, found) {
+        let next = if character == '\\' { rest.next() } else { Some(character) };
+        match (character, next) {
             ('\\', Some('u')) => {
                 let digits: String = rest.clone().take(4).collect();
                 if let Ok(unit) = u16::from_str_radix(&digits, 16) {
@@ -110,21 +110,21 @@ fn unescaped(text: &str) -> String {
                     rest.nth(3);
                 }
             }
-            ('\\', Some('\n' | '\r')) => rest = continued(rest.as_str()),
-            ('\\', Some(escaped)) => push(&mut units, control(escaped)),
-            (_, Some(plain)) => push(&mut units, plain),
+            ('\\', Some('\n' | '\r')) => rest = skip_continuation_indent(rest.as_str()),
+            ('\\', Some(escaped)) => push_utf16(&mut units, escaped_char(escaped)),
+            (_, Some(literal)) => push_utf16(&mut units, literal),
             (_, None) => {}
         }
     }
     String::from_utf16_lossy(&units)
 }
 
-/// Blanks at the start of a line that continues another are no part of the value.
-fn continued(rest: &str) -> std::str::Chars<'_> {
-    rest.trim_start_matches('\n').trim_start_matches(is_blank).chars()
+/// Skips the leading whitespace of a continuation line, which is not part of the value.
+fn skip_continuation_indent(rest: &str) -> std::str::Chars<'_> {
+    rest.trim_start_matches('\n').trim_start_matches(is_whitespace).chars()
 }
 
-fn control(escaped: char) -> char {
+fn escaped_char(escaped: char) -> char {
     match escaped {
         't' => '\t',
         'n' => '\n',
@@ -134,7 +134,7 @@ fn control(escaped: char) -> char {
     }
 }
 
-fn push(units: &mut Vec<u16>, character: char) {
+fn push_utf16(units: &mut Vec<u16>, character: char) {
     units.extend_from_slice(character.encode_utf16(&mut [0; 2]));
 }
 
@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_are_those_that_java_reads() {
+    fn entries_parse_as_in_java() {
         for (text, want) in [
             ("", &[][..]),
             ("a=1\nb = 2\nc:3\nd 4\n", &[("a", "1"), ("b", "2"), ("c", "3"), ("d", "4")]),
@@ -157,29 +157,29 @@ mod tests {
             ("alone", &[("alone", "")]),
             ("a==b", &[("a", "=b")]),
         ] {
-            let found: Vec<(String, String)> = read(text).into_iter().map(|entry| (entry.key, entry.value)).collect();
-            let found: Vec<(&str, &str)> = found.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
-            assert_eq!(found, want, "{text:?}");
+            let parsed: Vec<(String, String)> = read(text).into_iter().map(|entry| (entry.key, entry.value)).collect();
+            let parsed: Vec<(&str, &str)> = parsed.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
+            assert_eq!(parsed, want, "{text:?}");
         }
     }
 
     #[test]
-    fn places_are_those_of_the_text() {
+    fn entries_record_their_positions() {
         let text = "# 注释\na = 1 \nb=x\\\n y\nc=2";
-        let found = read(text);
-        let written: Vec<&str> = found.iter().map(|entry| text.get(entry.written.clone()).unwrap()).collect();
+        let parsed = read(text);
+        let written: Vec<&str> = parsed.iter().map(|entry| text.get(entry.written.clone()).unwrap()).collect();
         assert_eq!(written, ["1 ", "x\\\n y", "2"]);
         let lines: Vec<(usize, &str)> =
-            found.iter().map(|entry| (entry.line, text.get(entry.lines.clone()).unwrap())).collect();
+            parsed.iter().map(|entry| (entry.line, text.get(entry.lines.clone()).unwrap())).collect();
         assert_eq!(lines, [(2, "a = 1 \n"), (3, "b=x\\\n y\n"), (5, "c=2")]);
     }
 
     #[test]
-    fn what_is_written_is_read_back() {
+    fn entries_round_trip() {
         let entries = [("a b", " c d"), ("e=f", ""), ("#g", "h:i\n"), ("集", "😀\\")];
         let text = super::super::write(entries);
-        let found = read(&text);
-        let found: Vec<(&str, &str)> = found.iter().map(|e| (e.key.as_str(), e.value.as_str())).collect();
-        assert_eq!(found, entries);
+        let parsed = read(&text);
+        let parsed: Vec<(&str, &str)> = parsed.iter().map(|e| (e.key.as_str(), e.value.as_str())).collect();
+        assert_eq!(parsed, entries);
     }
 }

@@ -1,27 +1,28 @@
-//! The keys of `broker.config` for the version that a text gives.
+//! Looks up `broker.config` keys for the RocketMQ version in a values file.
 
-use super::context::top_value;
+use super::context::top_level_value;
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, DefaultValue, Key, KeyType, Table};
 use crate::values;
 use crate::yaml::Node;
 
-/// Returns the keys of the version of a text, or of the default one.
+/// Returns the key table for the file's `version`, or for the default version.
 pub(super) fn table(text: &str) -> Option<Table> {
-    let said = top_value(text, "version");
-    let mode = values::mode_of(top_value(text, "mode"), said);
-    let (version, standard) = (said.and_then(Version::parse), values::default_at(mode, "version").map(Node::generated));
-    let version = version.or_else(|| Version::parse(standard?.as_str()?))?;
+    let specified = top_level_value(text, "version");
+    let mode = values::mode_of(top_level_value(text, "mode"), specified);
+    let (version, default_version) =
+        (specified.and_then(Version::parse), values::default_at(mode, "version").map(Node::generated));
+    let version = version.or_else(|| Version::parse(default_version?.as_str()?))?;
     keys::for_version(version).table()
 }
 
-/// Returns true for the path of the settings that go into broker.conf.
+/// Returns true if the path is `broker.config`.
 pub(super) fn is_config(path: &[String]) -> bool {
     matches!(path, [broker, config] if broker == "broker" && config == "config")
 }
 
-/// Returns what the value of a key is, in a few words.
-pub(super) fn type_of(key: &Key) -> &'static str {
+/// Returns the display name of a key's type.
+pub(super) fn type_name(key: &Key) -> &'static str {
     match key.kind {
         KeyType::Bool => "boolean",
         KeyType::Int | KeyType::Long => "integer",
@@ -31,13 +32,13 @@ pub(super) fn type_of(key: &Key) -> &'static str {
     }
 }
 
-/// Returns the default of a key, if it can be told.
-pub(super) fn default_of(key: &Key) -> Option<&'static str> {
+/// Returns the default of a key, if it is a constant.
+pub(super) fn default_value(key: &Key) -> Option<&'static str> {
     if let DefaultValue::Value(text) = key.default { Some(text) } else { None }
 }
 
-/// Returns what a key may be set to, when that is a few words.
-pub(super) fn words(key: &Key) -> Vec<&'static str> {
+/// Returns the allowed values of a boolean or enum key.
+pub(super) fn allowed_values(key: &Key) -> Vec<&'static str> {
     match key.kind {
         KeyType::Bool => vec!["true", "false"],
         KeyType::Enum(choices) => choices.words().collect(),

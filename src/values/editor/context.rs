@@ -1,44 +1,51 @@
-//! Where in the values a place of a document is, found by its indentation: the text may be broken.
+//! Determines the cursor's path in the values from indentation alone, because the text may be invalid YAML.
 
 use std::ops::Range;
 
-use super::line::{Line, counts};
+use super::line::{Line, has_content};
 use crate::values::KIND;
 
-/// What stands at a place.
+/// The syntactic context of the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Context {
-    /// The keys above, from the top of the values; items of lists have none.
+    /// The ancestor keys, from the root of the values. List indexes are omitted.
     pub(super) path: Vec<String>,
-    /// The key of the line, when the place is behind its colon.
+    /// The key of the current line, if the cursor is after its colon.
     pub(super) key: Option<String>,
-    /// The bytes of the word that is being typed, what stands of it behind the place included.
+    /// The byte range of the word at the cursor, including the part after the cursor.
     pub(super) word: Range<usize>,
     /// Whether a colon follows the word already.
     pub(super) has_colon: bool,
-    /// The column of the keys beside it.
+    /// The column of the sibling keys.
     pub(super) column: usize,
-    /// The keys that stand beside it already.
+    /// The keys that the enclosing mapping already has.
     pub(super) siblings: Vec<String>,
 }
 
-/// Returns what stands at a byte; nothing inside of a comment or a line end.
+/// Returns the context at a byte offset, or `None` inside a comment or a line ending.
 pub(super) fn context(text: &str, offset: usize) -> Option<Context> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
     let typed = text.get(start..offset)?;
     if is_comment(typed) || typed.ends_with('\r') {
         return None;
     }
-    let line = Line::cut(typed);
-    let (path, column) = (path_above(text, start, line), line.column);
-    let word = word(text, line, offset)?;
+    let line = Line::parse(typed);
+    let (path, column) = (ancestor_keys(text, start, line), line.column);
+    let word = word_range(text, line, offset)?;
     let has_colon = text.get(word.end..)?.trim_start_matches(' ').starts_with(':');
     let siblings = siblings(text, start, &line);
-    Some(Context { path: inside(text, path)?, key: line.key.map(str::to_owned), word, has_colon, column, siblings })
+    Some(Context {
+        path: strip_spec_prefix(text, path)?,
+        key: line.key.map(str::to_owned),
+        word,
+        has_colon,
+        column,
+        siblings,
+    })
 }
 
-/// Returns the bytes of the word around a place, without the quote in which a value begins.
-fn word(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
+/// Returns the byte range of the word at `offset`, excluding a value's opening quote.
+fn word_range(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
     let typed = line.value.trim_start();
     let quote = usize::from(line.key.is_some() && typed.starts_with(['"', '\'']));
     let is_word = |character: &char| {
@@ -48,34 +55,34 @@ fn word(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
     Some(offset.checked_sub(typed.len())? + quote..offset + rest)
 }
 
-/// Returns the keys down to the one of a line, with its bytes; nothing for a line without a key.
+/// Returns the path and byte range of the key at `offset`, if there is one.
 pub(super) fn key_at(text: &str, offset: usize) -> Option<(Vec<String>, Range<usize>)> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |end| end + 1);
     let end = text.get(offset..)?.find('\n').map_or(text.len(), |length| offset + length);
-    let line = Line::cut(text.get(start..end)?);
+    let line = Line::parse(text.get(start..end)?);
     let key = line.key?;
-    let at = start + line.column..start + line.column + line.width;
-    if !(at.start..=at.end).contains(&offset) {
+    let range = start + line.column..start + line.column + line.width;
+    if !(range.start..=range.end).contains(&offset) {
         return None;
     }
-    let mut path = path_above(text, start, line);
+    let mut path = ancestor_keys(text, start, line);
     path.push(key.to_owned());
-    Some((inside(text, path)?, at))
+    Some((strip_spec_prefix(text, path)?, range))
 }
 
 fn is_comment(typed: &str) -> bool {
     typed.trim_start().starts_with('#') || typed.contains(" #")
 }
 
-/// Returns the lines before a byte without empty ones and comments, the nearest first.
+/// Returns the lines before `start` in reverse order, skipping blank lines and comments.
 fn lines_above(text: &str, start: usize) -> impl Iterator<Item = Line<'_>> {
-    text.get(..start).unwrap_or_default().rsplit('\n').filter(|line| counts(line)).map(Line::cut)
+    text.get(..start).unwrap_or_default().rsplit('\n').filter(|line| has_content(line)).map(Line::parse)
 }
 
-/// Returns the keys above a line, from the top of the document.
-fn path_above(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
+/// Returns the ancestor keys of a line, from the root of the document.
+fn ancestor_keys(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
     let mut path = Vec::new();
-    // An item of a list may stand as far left as the key of the list.
+    // A list item may have the same indentation as the list's key.
     let (mut column, mut is_item) = line.dash.map_or((line.column, false), |dash| (dash, true));
     for above in lines_above(text, start) {
         let Some(key) = above.key else { continue };
@@ -83,7 +90,7 @@ fn path_above(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
             path.push(key.to_owned());
             (column, is_item) = above.dash.map_or((above.column, false), |dash| (dash, true));
         } else if let Some(dash) = above.dash.filter(|dash| *dash < column && above.column == column) {
-            // The first key of the item in which the line stands.
+            // This is the first key of the list item that contains the line.
             (column, is_item) = (dash, true);
         }
     }
@@ -91,7 +98,7 @@ fn path_above(text: &str, start: usize, line: Line<'_>) -> Vec<String> {
     path
 }
 
-/// Returns the keys beside a line, above and below it.
+/// Returns the sibling keys above and below a line.
 fn siblings(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
     let mut keys = Vec::new();
     if line.dash.is_none() {
@@ -106,7 +113,7 @@ fn siblings(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
         }
     }
     let below = text.get(start..).unwrap_or_default().split_inclusive('\n').skip(1);
-    for line_below in below.filter(|line| counts(line)).map(|line| Line::cut(line.trim_end())) {
+    for line_below in below.filter(|line| has_content(line)).map(|line| Line::parse(line.trim_end())) {
         if line_below.column < line.column || line_below.dash.is_some_and(|dash| dash <= line.column) {
             break;
         }
@@ -115,9 +122,9 @@ fn siblings(text: &str, start: usize, line: &Line<'_>) -> Vec<String> {
     keys
 }
 
-/// Takes `spec` off where the values are wrapped; nothing for a place beside it.
-fn inside(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
-    let is_wrapped = text.lines().any(|line| line.strip_prefix("kind:").is_some_and(|kind| plain(kind) == KIND));
+/// Strips the leading `spec` from a path in a `RocketMQCluster` document. Returns `None` for a path outside `spec`.
+fn strip_spec_prefix(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
+    let is_wrapped = text.lines().any(|line| line.strip_prefix("kind:").is_some_and(|kind| bare_value(kind) == KIND));
     if is_wrapped {
         if path.first().is_none_or(|first| first != "spec") {
             return None;
@@ -127,19 +134,19 @@ fn inside(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
     Some(path)
 }
 
-/// Returns the text of a key at the top of the values.
-pub(super) fn top_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
+/// Returns the value of a top-level key of the values.
+pub(super) fn top_level_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
     let mut start = 0;
     text.split_inclusive('\n').find_map(|content| {
-        let line = Line::cut(content.trim_end());
-        let is_top =
-            line.key == Some(key) && inside(text, path_above(text, start, line)).is_some_and(|path| path.is_empty());
+        let line = Line::parse(content.trim_end());
+        let is_top = line.key == Some(key)
+            && strip_spec_prefix(text, ancestor_keys(text, start, line)).is_some_and(|path| path.is_empty());
         start += content.len();
-        is_top.then(|| plain(line.value))
+        is_top.then(|| bare_value(line.value))
     })
 }
 
-/// Returns a value of one line without its quotes and the comment behind it.
-fn plain(value: &str) -> &str {
+/// Strips the quotes and trailing comment from a single-line value.
+fn bare_value(value: &str) -> &str {
     value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\''])
 }

@@ -1,4 +1,4 @@
-//! The document of a values text: where it stands, and where in it the values are.
+//! Finds the document that holds the values in a file, and the root of the values in that document.
 
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Sources, Span};
@@ -7,32 +7,33 @@ use crate::yaml::{self, Duplicates, FieldPath, Node, Value};
 
 /// The document that holds the values.
 pub(super) struct Document {
-    /// Its bytes.
+    /// The span of the document in the file.
     pub(super) span: Span,
-    /// Its tree.
+    /// The parsed document.
     pub(super) node: Node,
-    /// Where the values begin: at the root, or below `spec`.
+    /// The path of the values: the root, or `spec`.
     pub(super) root: FieldPath,
 }
 
-/// Reads a text. A text without values is its first document, however empty.
+/// Returns the first non-empty document of a file, or the first document if all are empty.
 ///
-/// The error is the byte at which reading failed.
+/// The error is the byte offset at which parsing failed.
 pub(super) fn read(text: &str) -> Result<Document, Option<usize>> {
     let source = Sources::new().add("", "");
-    let of = |span| {
-        let start = |found: Diagnostics| found.iter().find_map(|one| one.location).map(|at| at.span.range().start);
-        let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(start)?;
+    let parse_span = |span| {
+        let error_offset =
+            |errors: Diagnostics| errors.iter().find_map(|error| error.location).map(|at| at.span.range().start);
+        let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(error_offset)?;
         let is_wrapped = node.get("kind").and_then(Node::as_str) == Some(KIND);
         let root = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
         Ok::<_, Option<usize>>(Document { span, node, root })
     };
-    let mut found: Option<Document> = None;
+    let mut selected: Option<Document> = None;
     for chunk in yaml::split(text).map_err(|error| error.line.range().start)? {
-        let document = of(chunk.content)?;
-        if found.as_ref().is_none_or(|first| first.node.value == Value::Null && document.node.value != Value::Null) {
-            found = Some(document);
+        let document = parse_span(chunk.content)?;
+        if selected.as_ref().is_none_or(|first| first.node.value == Value::Null && document.node.value != Value::Null) {
+            selected = Some(document);
         }
     }
-    found.map_or_else(|| of(Span::new(0, text.len())), Ok)
+    selected.map_or_else(|| parse_span(Span::new(0, text.len())), Ok)
 }

@@ -1,52 +1,52 @@
-//! One value of a values text, set or removed where it stands.
+//! Sets or removes one value in a values file, in place.
 
 use super::document::{self, Document};
-use super::place::place;
+use super::locate::place;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::yaml::edit::{self, CannotEdit, Change, Edit};
 use crate::yaml::{FieldPath, Node, Step, Value};
 
-/// Returns the edits that give a path of the values a value, or without one take its key away; comments and all other
-/// bytes stay. Mappings and lists that would be left empty go with the last key in them.
+/// Returns the edits that set the value at `path`, or remove it if `value` is `None`. Comments and all other bytes are
+/// preserved. Removing the last entry of a mapping or list also removes that collection.
 ///
 /// # Errors
 ///
-/// RMQ061 when the place cannot be changed where it stands.
+/// Returns RMQ061 if the value cannot be edited in place.
 pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edit>, Diagnostics> {
-    let document = document::read(text).map_err(|at| refused(text, path, CannotEdit::Unreadable, at))?;
-    let whole = document.root.clone().join(path);
-    if value.is_none() && document.node.at(&whole).is_none() {
+    let document = document::read(text).map_err(|at| not_editable_error(text, path, CannotEdit::Unreadable, at))?;
+    let full_path = document.root.clone().join(path);
+    if value.is_none() && document.node.at(&full_path).is_none() {
         return Ok(Vec::new());
     }
     let change = match value {
-        Some(value) => Change::Set(whole, value),
-        None => Change::Remove(with_emptied(&document, whole)),
+        Some(value) => Change::Set(full_path, value),
+        None => Change::Remove(removal_root(&document, full_path)),
     };
     let start = document.span.range().start;
     let content = text.get(document.span.range()).unwrap_or_default();
     let edits = edit::plan(content, &change)
-        .map_err(|reason| refused(text, path, reason, place(text, path).map(|at| at.start)))?;
-    let moved = |(range, new): Edit| (range.start + start..range.end + start, new);
-    Ok(edits.into_iter().map(moved).collect())
+        .map_err(|reason| not_editable_error(text, path, reason, place(text, path).map(|at| at.start)))?;
+    let shift = |(range, new): Edit| (range.start + start..range.end + start, new);
+    Ok(edits.into_iter().map(shift).collect())
 }
 
-/// Returns the highest place above this one that holds nothing else.
-fn with_emptied(document: &Document, mut path: FieldPath) -> FieldPath {
+/// Returns the outermost ancestor that contains nothing but the value at `path`, or `path` itself.
+fn removal_root(document: &Document, mut path: FieldPath) -> FieldPath {
     loop {
         let mut parent = path.clone();
         let is_item = matches!(parent.pop(), Some(Step::Index(_)));
-        let is_alone = parent.steps().len() > document.root.steps().len()
-            && document.node.at(&parent).is_some_and(|node| children(node) == 1);
-        // A list that is left empty says what a missing one says; an item that is left empty is still an item.
+        let is_only_child = parent.steps().len() > document.root.steps().len()
+            && document.node.at(&parent).is_some_and(|node| child_count(node) == 1);
+        // An empty list is equivalent to a missing one, but an empty list item still counts as an item.
         let is_in_item = matches!(parent.steps().last(), Some(Step::Index(_)));
-        if !is_alone || (is_in_item && !is_item) {
+        if !is_only_child || (is_in_item && !is_item) {
             return path;
         }
         path = parent;
     }
 }
 
-fn children(node: &Node) -> usize {
+fn child_count(node: &Node) -> usize {
     match &node.value {
         Value::Mapping(mapping) => mapping.len(),
         Value::Sequence(items) => items.len(),
@@ -54,9 +54,9 @@ fn children(node: &Node) -> usize {
     }
 }
 
-fn refused(text: &str, path: &FieldPath, reason: CannotEdit, at: Option<usize>) -> Diagnostics {
+fn not_editable_error(text: &str, path: &FieldPath, reason: CannotEdit, at: Option<usize>) -> Diagnostics {
     let line = at.and_then(|at| text.get(..at)).map(|before| before.matches('\n').count() + 1);
-    let place = line.map_or_else(Sentence::default, |line| say!(" (line {})", line));
-    let message = say!("`{}` cannot be changed in place: {}{}", path, reason, place);
+    let suffix = line.map_or_else(Sentence::default, |line| say!(" (line {})", line));
+    let message = say!("`{}` cannot be changed in place: {}{}", path, reason, suffix);
     Diagnostic::error(code::NOT_EDITABLE, message).path(path.to_string()).help("change it in the text").into()
 }

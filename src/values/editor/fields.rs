@@ -1,4 +1,4 @@
-//! The field table as data, for a form.
+//! Exports the field table as serializable data, from which the web UI builds its form.
 
 use serde::Serialize;
 
@@ -6,7 +6,7 @@ use crate::values::ROOT;
 use crate::values::schema::{Field, Fields, Kind, default, each};
 use crate::yaml::Value;
 
-/// One field.
+/// The metadata of a field.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FieldInfo {
@@ -14,47 +14,47 @@ pub struct FieldInfo {
     pub name: &'static str,
     /// The kind of its value.
     pub r#type: &'static str,
-    /// What it is for, in English.
+    /// The description, in English.
     pub doc: &'static str,
-    /// What it is for, in Chinese.
+    /// The description, in Chinese.
     pub doc_zh: &'static str,
-    /// The default, when it has one of its own.
+    /// The default, if the field has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub default: Option<Value>,
-    /// The lowest number.
+    /// The minimum of an integer field.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub min: Option<i64>,
-    /// The highest number.
+    /// The maximum of an integer field.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max: Option<i64>,
-    /// What it may be.
+    /// The allowed values of an enum field.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub words: &'static [&'static str],
-    /// The form of a text, as a regular expression.
+    /// The regular expression that a string must match.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pattern: Option<&'static str>,
-    /// Whether the text may be empty.
+    /// Whether the empty string is allowed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub empty_allowed: bool,
-    /// Whether it must be given.
+    /// Whether the field is required.
     pub required: bool,
-    /// Whether it must never be shown.
+    /// Whether the value is a secret and must be masked.
     pub secret: bool,
-    /// The fields of the mapping, or of each mapping in it.
+    /// The nested fields of a section, or of each item of a list or map.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fields: Vec<FieldInfo>,
 }
 
 /// Returns every field, in the order of the table.
 pub fn fields() -> Vec<FieldInfo> {
-    all(ROOT)
+    describe_fields(ROOT)
 }
 
-fn all(fields: Fields) -> Vec<FieldInfo> {
-    each(fields).map(info).collect()
+fn describe_fields(fields: Fields) -> Vec<FieldInfo> {
+    each(fields).map(describe_field).collect()
 }
 
-fn info(field: &'static Field) -> FieldInfo {
+fn describe_field(field: &'static Field) -> FieldInfo {
     let kind = &field.kind;
     let (min, max) = match kind {
         Kind::Number { min, max, .. } => (Some(*min), Some(*max)),
@@ -66,7 +66,7 @@ fn info(field: &'static Field) -> FieldInfo {
     };
     FieldInfo {
         name: field.name,
-        r#type: name_of(kind),
+        r#type: kind_name(kind),
         doc: field.doc,
         doc_zh: field.doc_zh,
         default: default(kind),
@@ -77,11 +77,11 @@ fn info(field: &'static Field) -> FieldInfo {
         empty_allowed: matches!(kind, Kind::Text { default: Some(""), .. }),
         required: kind.is_required(),
         secret: field.secret,
-        fields: kind.below().map(all).unwrap_or_default(),
+        fields: kind.below().map(describe_fields).unwrap_or_default(),
     }
 }
 
-fn name_of(kind: &Kind) -> &'static str {
+fn kind_name(kind: &Kind) -> &'static str {
     match kind {
         Kind::Section(_) => "section",
         Kind::Switch(_) => "switch",

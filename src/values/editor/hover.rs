@@ -1,4 +1,4 @@
-//! What the key at a place is for.
+//! Hover documentation for the key at the cursor.
 
 use std::ops::Range;
 
@@ -6,42 +6,42 @@ use serde::Serialize;
 
 use super::broker_key;
 use super::context::key_at;
-use super::line::document_around;
+use super::line::document_range_at;
 use crate::rocketmq::keys::{ConfigFile, VersionRange, versions_with};
 use crate::values::ROOT;
 use crate::values::schema::{default, find_path};
 
-/// What is known about a key.
+/// The documentation of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Hover {
-    /// Its bytes.
+    /// The byte range of the key.
     #[serde(skip)]
     pub range: Range<usize>,
     /// The path of the field.
     pub path: String,
     /// The key.
     pub title: String,
-    /// What it is for, in English.
+    /// The description, in English.
     pub doc: String,
-    /// What it is for, in Chinese.
+    /// The description, in Chinese.
     pub doc_zh: String,
     /// The type of its value.
     pub r#type: &'static str,
-    /// Its default, when it has one of its own.
+    /// The default, if the field has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub default: Option<String>,
 }
 
-/// Returns what the key at a byte of a text is for, which may be broken; nothing when no known key is there.
+/// Returns the documentation of the key at a byte offset, if the key is known. The text need not be valid YAML.
 pub fn hover(text: &str, offset: usize) -> Option<Hover> {
-    let document = document_around(text, offset)?;
+    let document = document_range_at(text, offset)?;
     let text = text.get(document.clone())?;
     let (path, key) = key_at(text, offset - document.start)?;
     let range = document.start + key.start..document.start + key.end;
-    let (title, above) = path.split_last()?;
-    if broker_key::is_config(above) {
-        return config_key(text, title, range);
+    let (title, parent_path) = path.split_last()?;
+    if broker_key::is_config(parent_path) {
+        return config_key_hover(text, title, range);
     }
     let field = find_path(ROOT, &path)?;
     Some(Hover {
@@ -55,11 +55,11 @@ pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     })
 }
 
-fn config_key(text: &str, name: &str, range: Range<usize>) -> Option<Hover> {
+fn config_key_hover(text: &str, name: &str, range: Range<usize>) -> Option<Hover> {
     let table = broker_key::table(text)?;
     let ranges = versions_with(ConfigFile::Broker, name);
     let versions: Vec<String> = ranges.iter().map(VersionRange::to_string).collect();
-    let versions_zh: Vec<String> = ranges.iter().map(in_chinese).collect();
+    let versions_zh: Vec<String> = ranges.iter().map(format_range_zh).collect();
     let key = table.broker_key(name)?;
     Some(Hover {
         range,
@@ -67,12 +67,12 @@ fn config_key(text: &str, name: &str, range: Range<usize>) -> Option<Hover> {
         title: name.to_owned(),
         doc: format!("A key of broker.conf; RocketMQ knows it {}.", versions.join(" and ")),
         doc_zh: format!("broker.conf 的键；RocketMQ 支持的版本：{}。", versions_zh.join("、")),
-        r#type: broker_key::type_of(&key),
-        default: broker_key::default_of(&key).map(str::to_owned),
+        r#type: broker_key::type_name(&key),
+        default: broker_key::default_value(&key).map(str::to_owned),
     })
 }
 
-fn in_chinese(range: &VersionRange) -> String {
+fn format_range_zh(range: &VersionRange) -> String {
     match (range.first, range.last) {
         (None, None) => "所有版本".to_owned(),
         (Some(first), None) => format!("{first} 及以后"),

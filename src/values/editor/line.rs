@@ -1,4 +1,4 @@
-//! One line of a text that may be broken, cut into indentation, key and value.
+//! Splits a line of possibly invalid YAML into indentation, key and value.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Line<'a> {
@@ -8,32 +8,32 @@ pub(super) struct Line<'a> {
     pub(super) column: usize,
     /// The key, if it has one, without its quotes.
     pub(super) key: Option<&'a str>,
-    /// How many bytes the key takes with its quotes.
+    /// The length of the key in bytes, including any quotes.
     pub(super) width: usize,
-    /// What stands behind the colon, or the whole text.
+    /// The text after the colon, or all text if the line has no key.
     pub(super) value: &'a str,
 }
 
 impl<'a> Line<'a> {
-    /// Cuts a line, or the part of it before a place.
-    pub(super) fn cut(line: &'a str) -> Self {
+    /// Parses a line, or the part of it before the cursor.
+    pub(super) fn parse(line: &'a str) -> Self {
         let mut rest = line.trim_start_matches(' ');
         let mut dash = None;
-        while let Some(behind) = rest.strip_prefix("- ") {
+        while let Some(after) = rest.strip_prefix("- ") {
             dash = Some(line.len() - rest.len());
-            rest = behind.trim_start_matches(' ');
+            rest = after.trim_start_matches(' ');
         }
         let column = line.len() - rest.len();
         let rest = rest.trim_end_matches('\r');
-        match keyed(rest) {
+        match split_key(rest) {
             Some((key, width, value)) => Line { dash, column, key: Some(key), width, value },
             None => Line { dash, column, key: None, width: 0, value: rest },
         }
     }
 }
 
-/// Returns the key of a line, the bytes that it takes, and what stands behind its colon.
-fn keyed(rest: &str) -> Option<(&str, usize, &str)> {
+/// Splits a line into its key, the key's length including quotes, and the text after the colon.
+fn split_key(rest: &str) -> Option<(&str, usize, &str)> {
     let (key, width) = if let quote @ ('"' | '\'') = rest.chars().next()? {
         let (key, _) = rest.get(1..)?.split_once(quote)?;
         (key, key.len() + 2)
@@ -46,18 +46,18 @@ fn keyed(rest: &str) -> Option<(&str, usize, &str)> {
     (is_key && (value.is_empty() || value.starts_with(' '))).then_some((key, width, value))
 }
 
-/// Returns true for a line that is neither empty nor a comment alone.
-pub(super) fn counts(line: &str) -> bool {
+/// Returns true if the line is neither blank nor a comment.
+pub(super) fn has_content(line: &str) -> bool {
     let text = line.trim();
     !text.is_empty() && !text.starts_with('#')
 }
 
-/// Returns the bytes of the document around a byte; nothing on the line that divides two documents.
-pub(super) fn document_around(text: &str, offset: usize) -> Option<std::ops::Range<usize>> {
+/// Returns the byte range of the document that contains `offset`, or `None` on a `---` separator line.
+pub(super) fn document_range_at(text: &str, offset: usize) -> Option<std::ops::Range<usize>> {
     let (mut from, mut start) = (0, 0);
     for line in text.split_inclusive('\n') {
         let end = start + line.len();
-        if is_divider(line) {
+        if is_separator(line) {
             if start > offset {
                 return Some(from..start);
             }
@@ -71,6 +71,6 @@ pub(super) fn document_around(text: &str, offset: usize) -> Option<std::ops::Ran
     Some(from..text.len())
 }
 
-fn is_divider(line: &str) -> bool {
-    line.strip_prefix("---").is_some_and(|behind| behind.is_empty() || behind.starts_with([' ', '\t', '\r', '\n']))
+fn is_separator(line: &str) -> bool {
+    line.strip_prefix("---").is_some_and(|after| after.is_empty() || after.starts_with([' ', '\t', '\r', '\n']))
 }

@@ -1,21 +1,21 @@
-//! What an editor of values asks for while somebody types: changes, completions, help.
+//! Editor support for values files: in-place edits, completion and hover documentation.
 //!
-//! The text may be broken at any time: what cannot be answered then is left out, and nothing fails.
+//! The text may be invalid while the user types. Completion and hover then return what they can instead of failing.
 
 mod broker_key;
 mod complete;
 mod context;
 mod document;
 mod edit;
+mod explicit;
 mod fields;
-mod given;
 mod hover;
 mod line;
-mod place;
+mod locate;
 
 pub use complete::{Completion, Completions, complete};
 pub use edit::edit;
+pub use explicit::{defaults, given};
 pub use fields::{FieldInfo, fields};
-pub use given::{defaults, given};
 pub use hover::{Hover, hover};
-pub use place::place;
+pub use locate::place;

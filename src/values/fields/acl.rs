@@ -1,10 +1,10 @@
-//! Accounts.
+//! ACL users and their permissions.
 
 use crate::values::Permission;
 use crate::values::schema::{Kind, format};
 
 section! {
-    /// Accounts.
+    /// The ACL settings.
     Acl;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether clients need an account. Without it, everyone who reaches a broker may do everything. Needs \
@@ -20,7 +20,7 @@ section! {
 }
 
 section! {
-    /// An account of a client.
+    /// An ACL user for a client application.
     User;
     "name" name: String = Kind::required_text(&format::USER_NAME),
         "The name of the account: the access key of a client.",
@@ -34,7 +34,7 @@ section! {
 }
 
 section! {
-    /// What an account may do; one of topic and group is empty.
+    /// A permission of an ACL user. Either `topic` or `group` is empty.
     AccessRule;
     "topic" topic: String = Kind::optional_text(&format::RESOURCE),
         "A topic, or `*` for all.",

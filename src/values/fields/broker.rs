@@ -70,7 +70,7 @@ section! {
 }
 
 section! {
-    /// What differs in one broker group; an empty text or list means that nothing does.
+    /// Overrides for one broker group. An empty string or list means no override.
     GroupOverride;
     "brokerName" broker_name: String = Kind::optional_text(&format::BROKER_NAME),
         "The `brokerName` in the existing data. Empty takes the name of the StatefulSet.",
@@ -93,7 +93,7 @@ pub struct BrokerJvm {
     pub heap: Quantity,
     /// The size of the direct memory.
     pub direct: Quantity,
-    /// More options.
+    /// Additional JVM options.
     pub options: Vec<String>,
 }
 
@@ -106,7 +106,7 @@ const DIRECT: Field = Field::new(
 );
 
 section! {
-    /// Where a broker keeps its store.
+    /// The storage for a broker's message store.
     #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is no link")]
     Persistence;
     "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::WORDS },
@@ -126,7 +126,7 @@ section! {
 }
 
 section! {
-    /// What a changed broker config does to running Pods.
+    /// How broker config changes are rolled out to running Pods.
     Rollout;
     "onConfigChange" on_config_change: OnConfigChange =
         Kind::Choice { default: "restart", words: OnConfigChange::WORDS },
@@ -136,7 +136,7 @@ section! {
 }
 
 section! {
-    /// The container beside each broker, with a switch for each of its jobs.
+    /// The coordinator sidecar of each broker, with a flag for each of its tasks.
     #[derive(Copy)]
     Coordinator;
     "enabled" enabled: bool = Kind::Switch(true),

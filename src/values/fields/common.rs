@@ -16,9 +16,9 @@ pub(super) const ANNOTATIONS: Kind = Kind::TextMap { key: &format::ANNOTATION_KE
 pub const COMMON: &[Field] = Workload::FIELDS;
 
 section! {
-    /// What the user may add to the Pods of one component and to the objects around them.
+    /// User customizations of a component's Pods and related objects.
     ///
-    /// The lists hold Kubernetes objects as they were written.
+    /// The lists hold Kubernetes API objects verbatim.
     Workload {
         resources: Resources,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -69,7 +69,7 @@ section! {
         "已有的服务账号。留空则用 `rmq` 创建的服务账号，它没有任何权限。";
 }
 
-/// The probes of a component that has some.
+/// The `probes` field, for components that have probes.
 pub(super) const PROBES: &[Field] = &[Field::new(
     "probes",
     Kind::Section(&[Probes::FIELDS]),
@@ -78,7 +78,7 @@ pub(super) const PROBES: &[Field] = &[Field::new(
 )];
 
 section! {
-    /// Probes that replace those of `rmq`: each is a mapping, empty when not set.
+    /// Probes that replace the generated ones. Each is a mapping, which is empty if unset.
     Probes;
     "startup" startup: Node = Kind::Object(Fragment::Probe),
         "Fields of the `startupProbe`, as in a container.",
@@ -94,9 +94,9 @@ section! {
 /// Requests and limits of one container, by resource name.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Resources {
-    /// What the scheduler sets aside.
+    /// The resource requests.
     pub requests: BTreeMap<String, Quantity>,
-    /// What the container may use at most.
+    /// The resource limits.
     pub limits: BTreeMap<String, Quantity>,
 }
 
@@ -108,12 +108,12 @@ pub(super) const TOOL_RESOURCES: &[Field] =
 pub(super) const AGENT_RESOURCES: &[Field] =
     &[resources(&[&[requests(&[("cpu", "50m"), ("memory", "64Mi")]), limits(&[])]])];
 
-/// Resources of name servers, controllers, the console and the exporter. Without a request, they would be the first to be
-/// killed when a node runs out of memory.
+/// Resources of name servers, controllers, RocketMQ Dashboard and the exporter. Without requests, their Pods would be
+/// the first to be killed when a node runs out of memory.
 pub(super) const SMALL_RESOURCES: &[Field] =
     &[resources(&[&[requests(&[("cpu", "100m"), ("memory", "256Mi")]), limits(&[])]])];
 
-/// Returns the field `resources` with these fields below it.
+/// Returns the `resources` field with the given nested fields.
 pub(super) const fn resources(fields: &'static [&'static [Field]]) -> Field {
     Field::new(
         "resources",
@@ -144,12 +144,12 @@ pub(super) const fn limits(default: &'static [(&'static str, &'static str)]) -> 
     )
 }
 
-/// The JVM of a component without direct memory of its own.
+/// The JVM settings of a component that has no direct memory setting.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Jvm {
     /// The size of the heap.
     pub heap: Quantity,
-    /// More options.
+    /// Additional JVM options.
     pub options: Vec<String>,
 }
 
@@ -163,7 +163,7 @@ pub(super) const fn heap(default: &'static str) -> Field {
     )
 }
 
-/// Further options of a JVM.
+/// The field for additional JVM options.
 pub(super) const OPTIONS: Field = Field::new(
     "options",
     Kind::Texts(&format::JVM_OPTION),

@@ -1,11 +1,11 @@
-//! The web console.
+//! RocketMQ Dashboard, which the values call `console`.
 
 use super::common::{ANNOTATIONS, Workload};
 use crate::values::schema::{Kind, format};
 use crate::values::{Pairs, ServiceType};
 
 section! {
-    /// The web console.
+    /// The settings of RocketMQ Dashboard.
     Console { #[serde(flatten)] workload: Workload };
     "enabled" enabled: bool = Kind::Switch(true),
         "Whether the console is rendered.",
@@ -32,7 +32,7 @@ section! {
 }
 
 section! {
-    /// The name under which people open the console.
+    /// The Ingress of RocketMQ Dashboard.
     Ingress;
     "host" host: String = Kind::optional_text(&format::DOMAIN),
         "The name, such as `console.example.com`, which turns the Ingress on. It needs a login. A path below another \
@@ -53,14 +53,14 @@ section! {
 }
 
 impl Ingress {
-    /// Returns the port at which ingress controllers serve it.
+    /// Returns the port on which ingress controllers serve this Ingress.
     pub fn port(&self) -> u16 {
         if self.tls_secret.is_empty() { 80 } else { 443 }
     }
 }
 
 section! {
-    /// Who may use the console.
+    /// The login settings of RocketMQ Dashboard.
     ConsoleAuth;
     "existingSecret" existing_secret: String = Kind::optional_text(&format::SECRET_NAME),
         "A Secret with the key `users.properties` and lines such as `user=password,1`, which turns the login on. \

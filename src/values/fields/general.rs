@@ -1,4 +1,4 @@
-//! What holds for the whole cluster.
+//! Cluster-wide fields.
 
 use super::common::{AGENT_RESOURCES, PROBES, SMALL_RESOURCES, TOOL_RESOURCES};
 use super::patches::PATCH;
@@ -10,8 +10,8 @@ use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
 use crate::yaml::{FieldPath, Node, Value};
 
-/// Returns the defaults that a mode has of its own, each with its path.
-pub(in crate::values) fn of_mode(mode: Mode) -> Option<(FieldPath, Value)> {
+/// Returns the default that a mode overrides, if any, with the path of its field.
+pub(in crate::values) fn mode_default(mode: Mode) -> Option<(FieldPath, Value)> {
     match mode {
         Mode::Controller | Mode::Replicated => None,
         Mode::Standalone => Some((FieldPath::from(["broker", "replicas"]), 1.into())),
@@ -19,7 +19,7 @@ pub(in crate::values) fn of_mode(mode: Mode) -> Option<(FieldPath, Value)> {
     }
 }
 
-/// Returns the mode of values that name none. RocketMQ 4 has no controllers, so it gets DLedger.
+/// Returns the mode to use if `mode` is unset. RocketMQ 4 has no controllers, so it defaults to DLedger.
 pub(in crate::values) fn implied_mode(version: Option<&str>) -> Mode {
     if version.is_some_and(|version| version.starts_with("4.")) { Mode::Dledger } else { Mode::Controller }
 }
@@ -124,7 +124,7 @@ section! {
 }
 
 section! {
-    /// Where images come from.
+    /// The container image settings.
     Image;
     "registry" registry: String = Kind::optional_text(&format::REGISTRY),
         "A registry of your own for all images, such as a mirror. Empty takes the public ones.",
@@ -147,7 +147,7 @@ section! {
 }
 
 section! {
-    /// Who Pods run as.
+    /// The user and group IDs that Pods run as.
     PodSecurity;
     "fixedIds" fixed_ids: bool = Kind::Switch(true),
         "Whether Pods ask for user and group 3000. Set it to `false` on OpenShift, which chooses both itself.",
@@ -155,7 +155,7 @@ section! {
 }
 
 section! {
-    /// A Kubernetes node with the address by which clients outside reach it.
+    /// A Kubernetes node and the address at which external clients reach it.
     ClusterNode;
     "name" name: String = Kind::required_text(&format::NAME),
         "The label `kubernetes.io/hostname` of the node, usually its name.",

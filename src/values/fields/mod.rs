@@ -1,11 +1,13 @@
-//! The field table: every key of the values, once, with its type in Rust, its default and its description.
+//! The field table, which defines every key of the values once, with its Rust type, default and description.
 
-/// Declares a mapping of the values: a struct, and `FIELDS`, the rows by which it is checked, completed and documented.
+/// Declares a section of the values: a struct, and the `FIELDS` that drive its validation, defaults and documentation.
 ///
-/// A row is `"key" field: Type = kind, "English", "Chinese";`. The key is masked if `hidden` ends its row.
+/// Each field is written as `"key" field: Type = kind, "English", "Chinese";`. A trailing `hidden` marks it as secret.
+/// Both descriptions are user-visible output.
 ///
-/// Fields in braces behind the name have no row: components share `workload`, and its rows. One of these, `resources`,
-/// has other defaults in each component. `+ row;` adds such a row, which has no field of its own.
+/// Struct fields in braces after the name get no entry in `FIELDS`. Components use this for `workload`, whose entries
+/// they share. Conversely, `+ entry;` adds an entry without a struct field, such as `resources`, whose defaults differ
+/// per component.
 macro_rules! section {
     (
         $(#[$attribute:meta])+
@@ -19,7 +21,7 @@ macro_rules! section {
         #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
         pub struct $name {
             $(#[doc = $doc] #[serde(rename = $key)] pub $field: $type,)*
-            $($(#[doc = "Keys that several components have."] $(#[$serde])? pub $shared: $shared_type,)+)?
+            $($(#[doc = "Fields shared by several components."] $(#[$serde])? pub $shared: $shared_type,)+)?
         }
 
         impl $name {
@@ -48,5 +50,5 @@ pub use {
     proxy::*, tls::*, topics::*,
 };
 
-/// Every value, in the order in which the pages and the starter show them.
+/// The top-level fields, in the order in which the reference pages and `rmq init` list them.
 pub const ROOT: crate::values::schema::Fields = &[Values::FIELDS];

@@ -1,4 +1,4 @@
-//! How clients come in, and names.
+//! External access, network policies and DNS.
 
 use super::common::ANNOTATIONS;
 use crate::k8s::PortRange;
@@ -6,7 +6,7 @@ use crate::values::schema::{Kind, format};
 use crate::values::{Advertise, DnsStrategy, Exposure, Pairs, TrafficPolicy};
 
 section! {
-    /// How clients outside the Kubernetes cluster come in.
+    /// How the cluster is exposed to clients outside Kubernetes.
     External;
     "type" r#type: Exposure = Kind::Choice { default: "none", words: Exposure::WORDS },
         "`none`: only clients inside connect. `nodePort`: at a port of the nodes for each broker and name server. \
@@ -33,7 +33,7 @@ section! {
 }
 
 section! {
-    /// What every Service of type `LoadBalancer` has.
+    /// The settings of every `LoadBalancer` Service.
     LoadBalancer;
     "addresses" addresses: Pairs = Kind::TextMap { key: &format::NAME, value: &format::ADDRESS },
         "The address of each, by the name of its Service. Until it is there, only clients inside connect; `rmq \
@@ -55,7 +55,7 @@ section! {
 }
 
 section! {
-    /// Which connections Pods take.
+    /// The `NetworkPolicy` settings.
     NetworkPolicy;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether NetworkPolicies let in only what `rmq addresses` lists. Your network plugin must support them. \
@@ -64,7 +64,7 @@ section! {
 }
 
 section! {
-    /// Names in the Kubernetes cluster.
+    /// The cluster DNS settings.
     Dns;
     "clusterDomain" cluster_domain: String = Kind::text("cluster.local", &format::CLUSTER_DOMAIN),
         "The domain of your Kubernetes cluster.",

@@ -29,7 +29,7 @@ section! {
 }
 
 section! {
-    /// How Prometheus finds the servers.
+    /// How Prometheus discovers the servers.
     PodMonitor;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether it is rendered.",
@@ -43,7 +43,7 @@ section! {
 }
 
 section! {
-    /// The alerts.
+    /// The Prometheus alerting rules.
     Alerts;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether it is rendered. It needs `podMonitor`.",
@@ -57,7 +57,7 @@ section! {
 }
 
 section! {
-    /// The dashboard for Grafana.
+    /// The Grafana dashboard.
     Dashboard;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether it is rendered. It needs `podMonitor`.",

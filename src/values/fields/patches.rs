@@ -1,4 +1,4 @@
-//! The user's own patches.
+//! User-defined patches.
 
 use crate::values::schema::{Field, Kind, format};
 

@@ -31,6 +31,6 @@ section! {
     "jvm" jvm: Jvm = Kind::Section(&[&[heap("512Mi"), OPTIONS]]),
         "JVM settings of the proxies.",
         "Proxy 的 JVM 设置。";
-    // At its start, a proxy has three seconds to ask a name server. With TLS and less CPU, it can miss them.
+    // A proxy must query a name server within three seconds of starting. With TLS and less CPU, it can time out.
     + resources(&[&[requests(&[("cpu", "500m"), ("memory", "1Gi")]), limits(&[])]]);
 }

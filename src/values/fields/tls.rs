@@ -1,10 +1,10 @@
-//! Certificates.
+//! TLS settings.
 
 use crate::values::schema::{Kind, format};
 use crate::values::{Encryption, IssuerKind};
 
 section! {
-    /// Certificates.
+    /// The TLS mode and certificates.
     Tls;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether name servers, brokers and proxies use TLS. Needs RocketMQ 5.4.0.",

@@ -25,7 +25,7 @@ section! {
 }
 
 section! {
-    /// A group of consumers that an application needs.
+    /// A consumer group that an application needs.
     ConsumerGroup;
     "name" name: String = Kind::required_text(&format::CONSUMER_GROUP),
         "The name of the group.",
@@ -36,6 +36,6 @@ section! {
 }
 
 section! {
-    /// The Job that makes both.
+    /// The Job that creates the topics and consumer groups.
     TopicsJob { #[serde(flatten)] workload: Workload };
 }

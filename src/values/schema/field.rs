@@ -1,7 +1,7 @@
 //! The types of the field table.
 //!
-//! The table is the only registry of values: validation, defaults, the schema, the reference pages, the starter and the
-//! masking of secrets all read it.
+//! The table is the single source of truth for values. Validation, defaults, the JSON Schema, the reference pages,
+//! `rmq init` and secret masking all read it.
 
 use super::format::Format;
 use crate::i18n::Language;
@@ -14,108 +14,108 @@ impl Language {
     }
 }
 
-/// One key of the values.
+/// The definition of one key of the values.
 #[derive(Debug)]
 pub struct Field {
     /// The key.
     pub name: &'static str,
-    /// What its value may be.
+    /// The type, constraints and default of the value.
     pub kind: Kind,
-    /// What it is for, in English.
+    /// The description, in English.
     pub doc: &'static str,
-    /// What it is for, in Chinese.
+    /// The description, in Chinese.
     pub doc_zh: &'static str,
-    /// Whether the value must never be shown.
+    /// Whether the value is a secret and must be masked.
     pub secret: bool,
 }
 
-/// The fields of one mapping, as slices that are read one after another, so that components can share some.
+/// The fields of a mapping, as a concatenation of slices so that components can share fields.
 pub type Fields = &'static [&'static [Field]];
 
-/// What a value may be, with its default.
+/// The type of a field, with its constraints and default.
 #[derive(Debug)]
 pub enum Kind {
-    /// A mapping of other fields.
+    /// A mapping of nested fields.
     Section(Fields),
-    /// True or false.
+    /// A boolean, with its default.
     Switch(bool),
-    /// A whole number between two bounds, both included; without a default it may stay unset.
+    /// An integer in an inclusive range. Without a default, it may stay unset.
     Number {
         /// The default.
         default: Option<i64>,
-        /// The lowest number.
+        /// The minimum.
         min: i64,
-        /// The highest number.
+        /// The maximum.
         max: i64,
     },
-    /// Text; the empty text is accepted only where it is the default, and no default means that it must be given.
+    /// A string. It is required if it has no default, and may be empty only if the default is empty.
     Text {
         /// The default.
         default: Option<&'static str>,
-        /// Its form.
+        /// The format of the string.
         format: &'static Format,
     },
-    /// An amount of bytes, CPUs and the like.
+    /// A Kubernetes quantity, such as `2Gi` or `500m`.
     Amount {
         /// The default.
         default: &'static str,
-        /// Its form.
+        /// The format of the quantity.
         format: &'static Format,
     },
-    /// One of a few words.
+    /// One of a fixed set of strings.
     Choice {
         /// The default.
         default: &'static str,
-        /// All of them.
+        /// The allowed values.
         words: &'static [&'static str],
     },
-    /// A list of texts, empty by default.
+    /// A list of strings, empty by default.
     Texts(&'static Format),
-    /// A mapping from names to texts, empty by default.
+    /// A map of strings, empty by default.
     TextMap {
-        /// The form of the names.
+        /// The format of the keys.
         key: &'static Format,
-        /// The form of the texts.
+        /// The format of the values.
         value: &'static Format,
     },
-    /// A mapping from names to amounts; what the user writes is merged over the default.
+    /// A map of quantities. The user's entries are merged over the default.
     Amounts {
-        /// The form of the names.
+        /// The format of the keys.
         key: &'static Format,
-        /// The form of the amounts.
+        /// The format of the quantities.
         value: &'static Format,
         /// The default.
         default: &'static [(&'static str, &'static str)],
     },
-    /// A mapping from names to texts, numbers and booleans, empty by default.
+    /// A map of config values (strings, numbers or booleans), empty by default. The format applies to the keys.
     Settings(&'static Format),
-    /// A list of mappings of other fields, empty by default.
+    /// A list of mappings with the given fields, empty by default.
     Rows(Fields),
-    /// A mapping from names to mappings of other fields, empty by default.
+    /// A map of mappings with the given fields, empty by default.
     Table {
-        /// The form of the names.
+        /// The format of the keys.
         key: &'static Format,
         /// The fields of each mapping.
         fields: Fields,
     },
-    /// A mapping of any shape, empty by default.
+    /// An arbitrary mapping, empty by default.
     Tree,
     /// Any value, unset by default.
     Any,
-    /// A mapping that Kubernetes defines, empty by default.
+    /// A mapping of a Kubernetes API type, empty by default.
     Object(Fragment),
-    /// A list that Kubernetes defines, empty by default.
+    /// A list of a Kubernetes API type, empty by default.
     Objects(Fragment),
 }
 
 impl Field {
-    /// Returns a field whose value may be shown.
+    /// Creates a field that is not secret.
     pub const fn new(name: &'static str, kind: Kind, doc: &'static str, doc_zh: &'static str) -> Self {
         let (doc, doc_zh) = if cfg!(feature = "docs") { (doc, doc_zh) } else { ("", "") };
         Self { name, kind, doc, doc_zh, secret: false }
     }
 
-    /// Returns the field with a value that must never be shown.
+    /// Marks the field as secret, so that its value is masked.
     #[must_use]
     pub const fn hidden(mut self) -> Self {
         self.secret = true;
@@ -124,42 +124,42 @@ impl Field {
 }
 
 impl Kind {
-    /// Returns a port that is always given.
+    /// Returns the kind of a port number, from 1 to 65535.
     pub const fn port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 1, max: 65_535 }
     }
 
-    /// Returns a port for which 0 means that `rmq` or Kubernetes chooses.
+    /// Returns the kind of a port number for which 0 lets `rmq` or Kubernetes choose.
     pub const fn optional_port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 0, max: 65_535 }
     }
 
-    /// Returns a count between two bounds.
+    /// Returns the kind of an integer in an inclusive range.
     pub const fn count(default: i64, min: i64, max: i64) -> Self {
         Self::Number { default: Some(default), min, max }
     }
 
-    /// Returns text that may stay empty.
+    /// Returns the kind of a string that is empty by default.
     pub const fn optional_text(format: &'static Format) -> Self {
         Self::Text { default: Some(""), format }
     }
 
-    /// Returns text with a default.
+    /// Returns the kind of a string with a default.
     pub const fn text(default: &'static str, format: &'static Format) -> Self {
         Self::Text { default: Some(default), format }
     }
 
-    /// Returns text that must be given.
+    /// Returns the kind of a required string.
     pub const fn required_text(format: &'static Format) -> Self {
         Self::Text { default: None, format }
     }
 
-    /// Returns true when the value must be given.
+    /// Returns true if the field is required.
     pub fn is_required(&self) -> bool {
         matches!(self, Self::Text { default: None, .. })
     }
 
-    /// Returns the fields of the mapping that a value is, or of each mapping in it.
+    /// Returns the nested fields of a section, or of each item of a list or map.
     pub fn below(&self) -> Option<Fields> {
         match self {
             Self::Section(fields) | Self::Rows(fields) | Self::Table { fields, .. } => Some(fields),
@@ -167,7 +167,7 @@ impl Kind {
         }
     }
 
-    /// Returns the type as messages and the reference name it, with an article.
+    /// Returns the name of the type with its article, for messages and the reference pages.
     pub fn expected(&self) -> &'static str {
         match self {
             Self::Section(_)
@@ -197,10 +197,10 @@ pub fn find(fields: Fields, name: &str) -> Option<&'static Field> {
     each(fields).find(|field| field.name == name)
 }
 
-/// Returns the field at a path; keys of tables and items of lists lead to the fields of each.
+/// Returns the field at a path. The path includes the keys of [`Kind::Table`] maps, but no list indexes.
 pub fn find_path(fields: Fields, path: &[impl AsRef<str>]) -> Option<&'static Field> {
-    let (last, above) = path.split_last()?;
-    find(fields_below(fields, above)?, last.as_ref())
+    let (last, parent_path) = path.split_last()?;
+    find(fields_below(fields, parent_path)?, last.as_ref())
 }
 
 /// Returns the fields of the mapping at a path.

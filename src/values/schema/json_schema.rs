@@ -1,4 +1,4 @@
-//! The field table as a JSON schema, draft 7, for editors.
+//! Generates a JSON Schema (draft 7) from the field table, for editors.
 
 use super::field::{Field, Fields, Kind, each};
 use super::format::Format;
@@ -6,13 +6,13 @@ use super::quoted;
 use crate::i18n::Language;
 use crate::yaml::{Value, list, mapping};
 
-/// The members of an object, in order; those without a value are left out.
+/// The members of a JSON object, in order. Null members are omitted from the output.
 type Members = Vec<(&'static str, Value)>;
 
-/// Returns the schema of a table, with descriptions in this language: two blanks per level, the same bytes every time.
+/// Returns the JSON Schema for `fields`, with descriptions in the given language. The output is deterministic.
 ///
-/// It accepts everything that [`read`](super::read) accepts; forms without a pattern and the types of Kubernetes are
-/// checked by `rmq` only. A `null` stands for a value that is not given.
+/// The schema accepts everything that [`read`](super::read) accepts. Only `rmq` itself validates Kubernetes types and
+/// formats that have no pattern. `null` means unset.
 pub fn schema(fields: Fields, title: &str, description: &str, language: Language) -> String {
     let draft = "http://json-schema.org/draft-07/schema#".into();
     let mut root = vec![("$schema", draft), ("title", title.into()), ("description", description.into())];
@@ -20,14 +20,14 @@ pub fn schema(fields: Fields, title: &str, description: &str, language: Language
     serde_json::to_string_pretty(&mapping(root)).unwrap_or_default() + "\n"
 }
 
-fn types(words: &[&str]) -> Value {
-    list(words.iter().map(|word| Value::from(*word)))
+fn types(names: &[&str]) -> Value {
+    list(names.iter().map(|name| Value::from(*name)))
 }
 
-fn section(fields: Fields, types_of_section: Value, language: Language) -> Members {
+fn section(fields: Fields, section_types: Value, language: Language) -> Members {
     let required: Vec<&str> = each(fields).filter(|field| field.kind.is_required()).map(|field| field.name).collect();
     vec![
-        ("type", types_of_section),
+        ("type", section_types),
         ("required", if required.is_empty() { Value::Null } else { types(&required) }),
         ("additionalProperties", false.into()),
         ("properties", mapping(each(fields).map(|field| (field.name, property(field, language))))),
@@ -36,55 +36,58 @@ fn section(fields: Fields, types_of_section: Value, language: Language) -> Membe
 
 fn property(field: &Field, language: Language) -> Value {
     let mut members = vec![("description", language.doc(field).into())];
-    members.extend(shape(&field.kind, language));
+    members.extend(constraints(&field.kind, language));
     members.push(("default", default(&field.kind).unwrap_or(Value::Null)));
     mapping(members)
 }
 
-fn shape(kind: &Kind, language: Language) -> Members {
+fn constraints(kind: &Kind, language: Language) -> Members {
     match kind {
         Kind::Section(fields) => section(fields, types(&["object", "null"]), language),
-        // No editor may mark what `rmq` takes, quotes included. A pattern holds for texts only, and bounds for numbers.
-        Kind::Switch(_) => vec![("type", types(&["boolean", "string", "null"])), ("pattern", quoted::FLAG.into())],
+        // Editors must accept whatever `rmq` accepts, including quoted booleans and numbers. `pattern` applies only to
+        // strings, and the bounds only to numbers.
+        Kind::Switch(_) => {
+            vec![("type", types(&["boolean", "string", "null"])), ("pattern", quoted::BOOLEAN_PATTERN.into())]
+        }
         Kind::Number { min, max, .. } => vec![
             ("type", types(&["integer", "string", "null"])),
-            ("pattern", quoted::NUMBER.into()),
+            ("pattern", quoted::INTEGER_PATTERN.into()),
             ("minimum", (*min).into()),
             ("maximum", (*max).into()),
         ],
-        Kind::Text { default, format } => text(&["string", "null"], format, *default == Some("")),
-        Kind::Amount { format, .. } => text(&["string", "number", "null"], format, false),
+        Kind::Text { default, format } => string_schema(&["string", "null"], format, *default == Some("")),
+        Kind::Amount { format, .. } => string_schema(&["string", "number", "null"], format, false),
         Kind::Choice { words, .. } => {
             vec![("enum", list(words.iter().map(|word| Value::from(*word)).chain([Value::Null])))]
         }
-        Kind::Texts(format) => array(text(&["string"], format, false)),
-        Kind::TextMap { key, value } => map(key, text(&["string", "null"], value, false)),
-        Kind::Amounts { key, value, .. } => map(key, text(&["string", "number", "null"], value, false)),
-        Kind::Settings(key) => map(key, vec![("type", types(&["string", "number", "boolean", "null"]))]),
-        Kind::Rows(fields) => array(section(fields, "object".into(), language)),
-        Kind::Table { key, fields } => map(key, section(fields, types(&["object", "null"]), language)),
+        Kind::Texts(format) => array_schema(string_schema(&["string"], format, false)),
+        Kind::TextMap { key, value } => map_schema(key, string_schema(&["string", "null"], value, false)),
+        Kind::Amounts { key, value, .. } => map_schema(key, string_schema(&["string", "number", "null"], value, false)),
+        Kind::Settings(key) => map_schema(key, vec![("type", types(&["string", "number", "boolean", "null"]))]),
+        Kind::Rows(fields) => array_schema(section(fields, "object".into(), language)),
+        Kind::Table { key, fields } => map_schema(key, section(fields, types(&["object", "null"]), language)),
         Kind::Object(_) | Kind::Tree => vec![("type", types(&["object", "null"]))],
         Kind::Any => Vec::new(),
-        Kind::Objects(_) => array(vec![("type", "object".into())]),
+        Kind::Objects(_) => array_schema(vec![("type", "object".into())]),
     }
 }
 
-fn text(words: &[&str], format: &Format, may_be_empty: bool) -> Members {
+fn string_schema(type_names: &[&str], format: &Format, may_be_empty: bool) -> Members {
     let empty = if may_be_empty { "^$|" } else { "" };
     let pattern = format.pattern.map_or(Value::Null, |pattern| format!("{empty}{pattern}").into());
-    vec![("type", types(words)), ("pattern", pattern)]
+    vec![("type", types(type_names)), ("pattern", pattern)]
 }
 
-fn array(items: Members) -> Members {
+fn array_schema(items: Members) -> Members {
     vec![("type", types(&["array", "null"])), ("items", mapping(items))]
 }
 
-fn map(key: &Format, values: Members) -> Members {
+fn map_schema(key: &Format, values: Members) -> Members {
     let names = key.pattern.map_or(Value::Null, |pattern| mapping([("pattern", pattern.into())]));
     vec![("type", types(&["object", "null"])), ("propertyNames", names), ("additionalProperties", mapping(values))]
 }
 
-/// Returns the default of a field that has one of its own; that of a section is made of its fields.
+/// Returns the default of a field, if it has one. A section has none: its fields have their own.
 pub fn default(kind: &Kind) -> Option<Value> {
     match kind {
         Kind::Section(_) | Kind::Any => None,

@@ -2,66 +2,66 @@
 
 use crate::yaml::{Entry, Node};
 
-/// Returns the path of a key below a path; the path of the root is empty.
+/// Appends a key to a path. The root path is empty.
 pub(crate) fn join(path: &str, key: &str) -> String {
-    let is_plain =
+    let is_identifier =
         !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'));
-    match (path, is_plain) {
+    match (path, is_identifier) {
         ("", true) => key.to_owned(),
         (_, true) => format!("{path}.{key}"),
-        (_, false) => format!("{path}[{}]", super::shown::clip(key)),
+        (_, false) => format!("{path}[{}]", super::display::clip(key)),
     }
 }
 
-/// Returns the path of a list item below a path.
+/// Appends a list index to a path.
 pub(crate) fn item(path: &str, index: usize) -> String {
     format!("{path}[{index}]")
 }
 
-/// What a walk along a path found.
+/// The result of following a path through a tree.
 pub(crate) struct Walk<'a> {
-    /// The last node that exists; the root when nothing else does.
+    /// The deepest node on the path that exists, which may be the root.
     pub(crate) node: &'a Node,
-    /// The entry that `node` is the value of, if it is the value of one.
+    /// The mapping entry that holds `node`, if any.
     pub(crate) entry: Option<&'a Entry>,
-    /// Whether the path was walked to its end.
-    pub(crate) is_whole: bool,
+    /// Whether the entire path exists.
+    pub(crate) is_complete: bool,
 }
 
-/// Walks as far along a path as the tree goes.
+/// Follows a path as far as it exists in the tree.
 pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> Walk<'a> {
-    let mut walk = Walk { node: root, entry: None, is_whole: true };
-    for part in parts(path) {
-        match step(walk.node, part) {
-            Some((node, entry)) => walk = Walk { node, entry, is_whole: true },
-            None => return Walk { is_whole: false, ..walk },
+    let mut walk = Walk { node: root, entry: None, is_complete: true };
+    for segment in segments(path) {
+        match step(walk.node, segment) {
+            Some((node, entry)) => walk = Walk { node, entry, is_complete: true },
+            None => return Walk { is_complete: false, ..walk },
         }
     }
     walk
 }
 
-fn step<'a>(node: &'a Node, part: &str) -> Option<(&'a Node, Option<&'a Entry>)> {
+fn step<'a>(node: &'a Node, segment: &str) -> Option<(&'a Node, Option<&'a Entry>)> {
     if let Some(items) = node.as_sequence() {
-        return Some((items.get(part.parse::<usize>().ok()?)?, None));
+        return Some((items.get(segment.parse::<usize>().ok()?)?, None));
     }
-    let entry = node.as_mapping()?.get(part)?;
+    let entry = node.as_mapping()?.get(segment)?;
     Some((&entry.value, Some(entry)))
 }
 
-/// The keys and indexes of a path in order, brackets and quotes taken off.
-fn parts(path: &str) -> impl Iterator<Item = &str> {
+/// Splits a path into its keys and indexes, without brackets and quotes.
+fn segments(path: &str) -> impl Iterator<Item = &str> {
     let mut rest = path;
     std::iter::from_fn(move || {
         rest = rest.strip_prefix('.').unwrap_or(rest);
         if rest.is_empty() {
             return None;
         }
-        let (part, after) = match rest.strip_prefix('[') {
+        let (segment, after) = match rest.strip_prefix('[') {
             Some(inner) => inner.split_once(']').unwrap_or((inner, "")),
             None => rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())),
         };
         rest = after;
-        Some(part.trim_matches('"'))
+        Some(segment.trim_matches('"'))
     })
 }
 
@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_cut_into_parts() {
+    fn paths_are_split_into_segments() {
         for (path, want) in [
             ("", vec![]),
             ("broker", vec!["broker"]),
@@ -83,12 +83,12 @@ mod tests {
             ("[x", vec!["x"]),
             ("..", vec![]),
         ] {
-            assert_eq!(parts(path).filter(|part| !part.is_empty()).collect::<Vec<_>>(), want, "{path}");
+            assert_eq!(segments(path).filter(|segment| !segment.is_empty()).collect::<Vec<_>>(), want, "{path}");
         }
     }
 
     #[test]
-    fn keys_that_are_no_words_stand_in_brackets() {
+    fn keys_with_special_characters_use_brackets() {
         assert_eq!(join("a", "b"), "a.b");
         assert_eq!(join("", "b"), "b");
         assert_eq!(join("a", "team.io/b"), "a[team.io/b]");

@@ -1,4 +1,4 @@
-//! The values that must not be shown, found by the field table and by the names and texts of everything else.
+//! Masks secrets in values. The field table marks some fields as secret; the rest are detected by key and content.
 
 use super::field::{Fields, Kind, find};
 use crate::diagnostic::redact::words::Words;
@@ -6,38 +6,38 @@ use crate::diagnostic::redact::{MASK, Text, is_group, is_name};
 use crate::diagnostic::source::Location;
 use crate::yaml::{Node, Value};
 
-/// Lists of Kubernetes whose items hold a name and a value of the user.
+/// Kubernetes lists whose items have a `name` and a user-defined `value`.
 const NAMED_VALUES: [&str; 2] = ["env", "httpHeaders"];
 
-/// Returns the value of a key of any object with the mask in the place of every secret.
+/// Returns a copy of `node`, the value of `key` in any object, with every secret masked.
 pub fn without_secrets(key: &str, node: &Node) -> Node {
-    let mut shown = node.clone();
-    Masker::default().free_entry(key, &mut shown);
-    shown
+    let mut masked = node.clone();
+    Masker::default().mask_untyped_entry(key, &mut masked);
+    masked
 }
 
-/// Puts the mask in the place of every secret below these fields and returns where the secrets stood.
+/// Masks every secret under `fields`, and returns the source locations of the secrets.
 pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
-    let mut masker = Masker { hides_commands: true, ..Masker::default() };
+    let mut masker = Masker { masks_commands: true, ..Masker::default() };
     masker.section(fields, node);
-    masker.places
+    masker.locations
 }
 
 #[derive(Default)]
 struct Masker {
-    places: Vec<Location>,
-    /// True to mask the unknown words of commands, arguments and ConfigMap data.
-    hides_commands: bool,
+    locations: Vec<Location>,
+    /// Whether to mask unrecognized tokens in commands, arguments and ConfigMap data.
+    masks_commands: bool,
 }
 
 impl Masker {
     fn section(&mut self, fields: Fields, node: &mut Node) {
-        let Value::Mapping(mapping) = &mut node.value else { return self.free(node) };
+        let Value::Mapping(mapping) = &mut node.value else { return self.mask_untyped(node) };
         for entry in mapping {
             match find(fields, &entry.key) {
-                Some(field) if field.secret => self.secret(&mut entry.value),
+                Some(field) if field.secret => self.mask_secret_field(&mut entry.value),
                 Some(field) => self.field(&field.kind, &mut entry.value),
-                None => self.free_entry(&entry.key, &mut entry.value),
+                None => self.mask_untyped_entry(&entry.key, &mut entry.value),
             }
         }
     }
@@ -49,98 +49,99 @@ impl Masker {
             (Kind::Table { fields, .. }, Value::Mapping(mapping)) => {
                 mapping.iter_mut().for_each(|entry| self.section(fields, &mut entry.value));
             }
-            _ => self.free(node),
+            _ => self.mask_untyped(node),
         }
     }
 
-    /// A field whose value is secret: of a list of names and values, the values.
-    fn secret(&mut self, node: &mut Node) {
+    /// Masks a secret field. In a list of name-value pairs, only the values are masked.
+    fn mask_secret_field(&mut self, node: &mut Node) {
         match &mut node.value {
-            Value::Sequence(items) => items.iter_mut().for_each(|item| self.named_value(item)),
-            _ => self.hide(node),
+            Value::Sequence(items) => items.iter_mut().for_each(|item| self.mask_named_value(item)),
+            _ => self.mask_all(node),
         }
     }
 
-    fn named_value(&mut self, node: &mut Node) {
-        let Value::Mapping(mapping) = &mut node.value else { return self.hide(node) };
+    fn mask_named_value(&mut self, node: &mut Node) {
+        let Value::Mapping(mapping) = &mut node.value else { return self.mask_all(node) };
         for entry in mapping {
             match entry.key.as_str() {
                 "name" => {}
-                "valueFrom" => self.free(&mut entry.value),
+                "valueFrom" => self.mask_untyped(&mut entry.value),
                 // A misspelt `value` holds the same secret.
-                _ => self.hide(&mut entry.value),
+                _ => self.mask_all(&mut entry.value),
             }
         }
     }
 
-    /// A value outside of the table: its keys and its texts decide what is secret.
-    fn free(&mut self, node: &mut Node) {
+    /// Masks a value that has no field definition, detecting secrets by key and content.
+    fn mask_untyped(&mut self, node: &mut Node) {
         match &mut node.value {
             Value::Mapping(mapping) => {
-                mapping.iter_mut().for_each(|entry| self.free_entry(&entry.key, &mut entry.value));
+                mapping.iter_mut().for_each(|entry| self.mask_untyped_entry(&entry.key, &mut entry.value));
             }
-            Value::Sequence(items) => self.free_items(items),
+            Value::Sequence(items) => self.mask_untyped_items(items),
             Value::String(text) => {
-                let shown = crate::diagnostic::redact::hide(text, Text::Value);
-                if shown != *text {
-                    self.replace(node, shown);
+                let masked = crate::diagnostic::redact::hide(text, Text::Value);
+                if masked != *text {
+                    self.replace(node, masked);
                 }
             }
             _ => {}
         }
     }
 
-    /// Items of which one may be the argument of the option before it: `--password`, `x`.
-    fn free_items(&mut self, items: &mut [Node]) {
+    /// Masks list items, including the argument that follows a secret option, as in `["--password", "x"]`.
+    fn mask_untyped_items(&mut self, items: &mut [Node]) {
         let mut is_argument = false;
         for item in items {
             let option = item.as_str().filter(|text| text.starts_with('-') && !text.contains('='));
-            let names_secret = option.is_some_and(is_name);
+            let is_secret_option = option.is_some_and(is_name);
             if is_argument && option.is_none() {
-                self.hide(item);
+                self.mask_all(item);
             } else {
-                self.free(item);
+                self.mask_untyped(item);
             }
-            is_argument = names_secret;
+            is_argument = is_secret_option;
         }
     }
 
-    fn free_entry(&mut self, key: &str, node: &mut Node) {
+    fn mask_untyped_entry(&mut self, key: &str, node: &mut Node) {
         let is_secret = is_name(key);
         match &mut node.value {
-            Value::Sequence(_) if NAMED_VALUES.contains(&key) => self.secret(node),
-            Value::Sequence(items) if is_secret => items.iter_mut().for_each(|item| self.free_entry(key, item)),
-            Value::Mapping(_) if is_secret && is_group(key) => self.free(node),
-            _ if is_secret => self.hide(node),
-            _ if self.hides_commands && matches!(key, "args" | "command" | "data") => {
-                self.free(node);
-                hide_words(node);
+            Value::Sequence(_) if NAMED_VALUES.contains(&key) => self.mask_secret_field(node),
+            Value::Sequence(items) if is_secret => items.iter_mut().for_each(|item| self.mask_untyped_entry(key, item)),
+            Value::Mapping(_) if is_secret && is_group(key) => self.mask_untyped(node),
+            _ if is_secret => self.mask_all(node),
+            _ if self.masks_commands && matches!(key, "args" | "command" | "data") => {
+                self.mask_untyped(node);
+                mask_tokens(node);
             }
-            _ => self.free(node),
+            _ => self.mask_untyped(node),
         }
     }
 
-    /// Hides every scalar of a value.
-    fn hide(&mut self, node: &mut Node) {
+    /// Masks every scalar in a value.
+    fn mask_all(&mut self, node: &mut Node) {
         match &mut node.value {
-            Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| self.hide(&mut entry.value)),
-            Value::Sequence(items) => items.iter_mut().for_each(|item| self.hide(item)),
+            Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| self.mask_all(&mut entry.value)),
+            Value::Sequence(items) => items.iter_mut().for_each(|item| self.mask_all(item)),
             Value::Null => {}
             _ => self.replace(node, MASK.to_owned()),
         }
     }
 
     fn replace(&mut self, node: &mut Node, masked: String) {
-        self.places.extend(node.location);
+        self.locations.extend(node.location);
         node.value = masked.into();
     }
 }
 
-/// Masks the unknown words in every text of a value. Source excerpts mask them by themselves, so no location is recorded.
-fn hide_words(node: &mut Node) {
+/// Masks unrecognized tokens in every string of a value. No location is recorded: source excerpts mask these
+/// themselves.
+fn mask_tokens(node: &mut Node) {
     match &mut node.value {
-        Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| hide_words(&mut entry.value)),
-        Value::Sequence(items) => items.iter_mut().for_each(hide_words),
+        Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_tokens(&mut entry.value)),
+        Value::Sequence(items) => items.iter_mut().for_each(mask_tokens),
         Value::String(text) => *text = Words { public: Vec::new(), is_setting: |_| false }.hide(text),
         _ => {}
     }

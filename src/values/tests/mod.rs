@@ -1,19 +1,19 @@
-//! The table, the structs and the forms agree.
+//! Tests that the field table, the structs and the string formats are consistent.
 
-mod complete;
+mod defaults;
 mod schema;
 mod secret;
-mod typed;
+mod typos;
 mod validate;
 
 use serde::Deserialize;
 
 use super::{ROOT, Values};
-use crate::values::schema::complete::section;
+use crate::values::schema::defaults::section;
 use crate::values::schema::{Field, Fields, Kind, each};
 use crate::yaml::Node;
 
-/// A row in every list and table, and an entry in every mapping, so that each field has a value to carry.
+/// Values with an item in every list and an entry in every map, so that nested fields are covered too.
 const FULL: &str = r#"{
     "nodes": [{"name": "a", "address": "10.0.0.1"}],
     "image": {"pullSecrets": ["s"]},
@@ -31,8 +31,8 @@ fn visit(fields: Fields, path: &str, check: &mut impl FnMut(&Field, &str)) {
     for field in each(fields) {
         let path = crate::values::schema::path::join(path, field.name);
         check(field, &path);
-        if let Kind::Section(below) | Kind::Rows(below) | Kind::Table { fields: below, .. } = &field.kind {
-            visit(below, &path, check);
+        if let Kind::Section(nested) | Kind::Rows(nested) | Kind::Table { fields: nested, .. } = &field.kind {
+            visit(nested, &path, check);
         }
     }
 }
@@ -42,13 +42,13 @@ fn as_json(tree: &Node) -> serde_json::Value {
 }
 
 #[test]
-fn every_field_reaches_the_values_and_every_value_has_a_field() {
+fn the_field_table_matches_the_structs() {
     for user in ["{}", FULL] {
         let user: Node = serde_json::from_str(user).expect("a tree");
         let tree = section(ROOT, Some(&user));
         let values = Values::deserialize(&tree).expect("values");
-        let back = serde_json::to_value(&values).expect("JSON");
-        assert_eq!(back, as_json(&tree));
+        let serialized = serde_json::to_value(&values).expect("JSON");
+        assert_eq!(serialized, as_json(&tree));
     }
 }
 
@@ -63,7 +63,7 @@ fn every_field_is_documented_in_both_languages() {
 }
 
 #[test]
-fn every_default_fits_its_own_field() {
+fn every_default_is_valid() {
     visit(ROOT, "", &mut |field, path| match &field.kind {
         Kind::Number { default, min, max } => {
             assert!(default.is_none_or(|number| (*min..=*max).contains(&number)), "{path}");
@@ -79,10 +79,10 @@ fn every_default_fits_its_own_field() {
 }
 
 #[test]
-fn no_section_has_a_key_twice() {
+fn no_section_has_duplicate_keys() {
     visit(ROOT, "", &mut |field, path| {
-        let Kind::Section(below) = &field.kind else { return };
-        let mut names: Vec<&str> = each(below).map(|field| field.name).collect();
+        let Kind::Section(nested) = &field.kind else { return };
+        let mut names: Vec<&str> = each(nested).map(|field| field.name).collect();
         names.sort_unstable();
         assert!(names.windows(2).all(|pair| pair[0] != pair[1]), "{path}");
     });

@@ -1,4 +1,4 @@
-//! The schema of the values.
+//! Tests the JSON Schema of the values.
 
 use crate::i18n::Language;
 use crate::values::schema;

@@ -1,11 +1,11 @@
-//! Secrets among the values.
+//! Tests the masking of secrets in values.
 
 use crate::values::ROOT;
 use crate::values::schema::secret::mask;
 use crate::yaml::Node;
 
 #[test]
-fn secrets_are_masked_wherever_they_may_stand() {
+fn secrets_are_masked_in_every_position() {
     for (text, want) in [
         (
             r#"{"broker":{"extraEnv":[{"name":"A","value":"marker"},{"name":"B","valueFrom":{"x":{"name":"s"}}}]}}"#,

@@ -1,11 +1,11 @@
-//! What is said of values that do not fit.
+//! Tests the diagnostics for invalid values.
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::values::{Input, Loaded, load};
 
-/// `text` is a file, or an expression when it begins with an option: `--set a=b`.
-fn given(text: &str) -> (Sources, [Input; 1]) {
+/// Builds an input from `text`: an expression if it starts with an option, as in `--set a=b`, otherwise a file.
+fn input_from(text: &str) -> (Sources, [Input; 1]) {
     let mut sources = Sources::new();
     let mut option = |name: &str, make: fn(SourceId) -> Input| {
         let expression = text.strip_prefix(name)?.strip_prefix(' ')?;
@@ -20,7 +20,7 @@ fn given(text: &str) -> (Sources, [Input; 1]) {
 
 /// One line per finding: `CODE line:col message | help`.
 pub(super) fn findings(text: &str) -> Vec<String> {
-    let (sources, inputs) = given(text);
+    let (sources, inputs) = input_from(text);
     let report = load(&sources, &inputs);
     assert_eq!(report.value.is_some(), !report.diagnostics.has_errors(), "{text}");
     let line = |diagnostic: &Diagnostic| {
@@ -33,7 +33,7 @@ pub(super) fn findings(text: &str) -> Vec<String> {
 }
 
 pub(super) fn loaded(text: &str) -> Loaded {
-    let (sources, inputs) = given(text);
+    let (sources, inputs) = input_from(text);
     load(&sources, &inputs).value.unwrap_or_else(|| panic!("{text}: {:?}", findings(text)))
 }
 
@@ -44,7 +44,7 @@ pub(super) fn check(rows: &[(&str, &str)]) {
 }
 
 #[test]
-fn nothing_gives_the_defaults() {
+fn empty_input_yields_the_defaults() {
     for text in ["", "\n", "# only a comment\n", "---\n", "{}", "null", "--set broker.replicas=null"] {
         let values = loaded(text).values;
         assert_eq!((values.broker.replicas, values.version.as_str()), (3, "5.5.0"), "{text}");
@@ -52,7 +52,7 @@ fn nothing_gives_the_defaults() {
 }
 
 #[test]
-fn numbers_that_yaml_reads_as_other_texts() {
+fn numbers_that_yaml_parsing_changes_are_rejected() {
     const HELP: &str = "put it in quotes, or write the number that is meant in plain digits";
     for (number, read) in [("1.10", "1.1"), ("010", "8"), ("1_000", "1000"), ("0x1F", "31"), ("1e3", "1000")] {
         let want =
@@ -156,7 +156,7 @@ fn wrong_types() {
 }
 
 #[test]
-fn ranges_choices_and_forms() {
+fn ranges_choices_and_formats() {
     check(&[
         (
             "namesrv: {port: 70000}",
@@ -239,28 +239,28 @@ fn a_wrapped_document_gives_name_and_values() {
     assert_eq!(loaded.namespace.as_ref().map(|name| name.text.as_str()), Some("prod"));
     assert!(loaded.is_set("broker.groups"));
     assert_eq!(loaded.labels.get("a").map(String::as_str), Some("b"));
-    let found = findings(text);
-    assert_eq!(found.len(), 1);
-    assert!(found[0].starts_with("RMQ017 7:3 `metadata.uid` is not used"), "{found:?}");
+    let diagnostics = findings(text);
+    assert_eq!(diagnostics.len(), 1);
+    assert!(diagnostics[0].starts_with("RMQ017 7:3 `metadata.uid` is not used"), "{diagnostics:?}");
     let wrong = findings(&text.replace("a: b", "a: 1"));
     assert!(wrong[0].starts_with("RMQ011 6:15 `metadata.labels[a]` is an integer"), "{wrong:?}");
 }
 
 #[test]
 fn all_problems_are_reported_in_order() {
-    let found = findings("version: 5\nbrokr: 1\nbroker:\n  groups: x\n  port: -1\n");
-    let codes: Vec<&str> = found.iter().map(|line| line.get(..10).unwrap_or_default()).collect();
+    let diagnostics = findings("version: 5\nbrokr: 1\nbroker:\n  groups: x\n  port: -1\n");
+    let codes: Vec<&str> = diagnostics.iter().map(|line| line.get(..10).unwrap_or_default()).collect();
     assert_eq!(codes, ["RMQ011 1:1", "RMQ010 2:1", "RMQ011 4:1", "RMQ012 5:9"]);
 }
 
 #[test]
-fn values_in_messages_are_cut_and_escaped() {
-    let found = findings(&format!("timezone: \"{}\\e[31m\"", "x y".repeat(50)));
-    assert!(found[0].chars().count() < 250 && !found[0].contains('\u{1b}'), "{found:?}");
+fn values_in_messages_are_truncated_and_escaped() {
+    let diagnostics = findings(&format!("timezone: \"{}\\e[31m\"", "x y".repeat(50)));
+    assert!(diagnostics[0].chars().count() < 250 && !diagnostics[0].contains('\u{1b}'), "{diagnostics:?}");
 }
 
 #[test]
-fn places_of_values() {
+fn values_have_source_locations() {
     let mut sources = Sources::new();
     let file = sources.add("values.yaml", "broker:\n  config:\n    flushDiskType: X\nnodes:\n- name: a\n");
     let set = sources.add("--set[0]", "nodes[0].address=10.0.0.1,namesrv.port=null");
@@ -287,7 +287,7 @@ fn places_of_values() {
 }
 
 #[test]
-fn inputs_merge_in_the_order_of_helm() {
+fn inputs_merge_with_helm_precedence() {
     let mut sources = Sources::new();
     let first = sources.add("a.yaml", "version: 4.9.1\nclusterName: a\ntimezone: Asia/Tokyo\n");
     let second = sources.add("b.yaml", "version: 4.9.2\nclusterName: b\ntimezone: null\n");
@@ -312,7 +312,7 @@ fn inputs_merge_in_the_order_of_helm() {
 }
 
 #[test]
-fn fragments_of_kubernetes_are_checked_by_their_types() {
+fn kubernetes_fragments_are_validated_against_their_schema() {
     check(&[
         (
             "broker: {sidecars: [{name: a, imag: x}]}",

@@ -52,7 +52,9 @@ impl Change {
     /// Returns `NoSuchPlace` if the path passes through a scalar or a list index is out of range.
     pub fn apply(&self, node: &mut Node) -> Result<(), CannotEdit> {
         match self {
-            Self::Set(path, value) => path.steps().iter().try_fold(node, child_or_insert).map(|old| old.clone_from(value)),
+            Self::Set(path, value) => {
+                path.steps().iter().try_fold(node, child_or_insert).map(|old| old.clone_from(value))
+            }
             Self::Insert(path, value) => splice(node, path, 0..0, std::slice::from_ref(value)),
             Self::Remove(path) => {
                 remove(node, path);

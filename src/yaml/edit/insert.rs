@@ -4,7 +4,12 @@ use super::tree::{SyntaxNode, SyntaxTree};
 use super::{Attempt, CannotEdit, Edit, change, set};
 use crate::yaml::{Node, Step, write};
 
-pub(super) fn edits(tree: &SyntaxTree<'_>, steps: &[Step], value: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
+pub(super) fn edits(
+    tree: &SyntaxTree<'_>,
+    steps: &[Step],
+    value: &Node,
+    attempt: Attempt,
+) -> Result<Vec<Edit>, CannotEdit> {
     let (step, parent_steps) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
     let target = tree.find(parent_steps)?;
     let parent = target.node;
@@ -57,7 +62,12 @@ pub(super) enum SpliceMode {
 }
 
 /// Replaces a list item with `items`, or inserts them after it.
-pub(super) fn splice(tree: &SyntaxTree<'_>, steps: &[Step], items: &[Node], mode: SpliceMode) -> Result<Vec<Edit>, CannotEdit> {
+pub(super) fn splice(
+    tree: &SyntaxTree<'_>,
+    steps: &[Step],
+    items: &[Node],
+    mode: SpliceMode,
+) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.find(steps)?;
     let (parent, position) = target.parent.ok_or(CannotEdit::NoSuchPlace)?;
     if target.is_in_flow {

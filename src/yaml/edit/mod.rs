@@ -1,6 +1,7 @@
 //! Edits a YAML document in place, preserving every byte that a change does not affect.
 //!
-//! A change is translated into byte-range replacements. Inserted text uses the surrounding line endings and indentation.
+//! A change is translated into byte-range replacements. Inserted text uses the surrounding line endings and
+//! indentation.
 //!
 //! A trailing comment belongs to its key and is kept when the value is replaced. Comment lines directly above a key or
 //! item, in the same column, are removed with it; a blank line detaches them. Comments above the first key of the
@@ -76,7 +77,9 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
     let mut last_error = CannotEdit::NotReadBack;
     for attempt in [Attempt::First, Attempt::Second] {
         match edits(&tree, change, &before, attempt) {
-            Ok(edits) if parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(&planned)) => return Ok(edits),
+            Ok(edits) if parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(&planned)) => {
+                return Ok(edits);
+            }
             Ok(_) => last_error = CannotEdit::NotReadBack,
             Err(error) => last_error = error,
         }

@@ -8,7 +8,12 @@ use super::{Attempt, CannotEdit, Edit};
 use crate::yaml::write::with_line_ends_of;
 use crate::yaml::{Node, Step, write};
 
-pub(super) fn edits(tree: &SyntaxTree<'_>, steps: &[Step], value: &Node, attempt: Attempt) -> Result<Vec<Edit>, CannotEdit> {
+pub(super) fn edits(
+    tree: &SyntaxTree<'_>,
+    steps: &[Step],
+    value: &Node,
+    attempt: Attempt,
+) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.find(steps)?;
     match value.as_str().and_then(|text| edit_literal(tree, target.node.range.clone(), text)) {
         Some(edit) if attempt == Attempt::First => Ok(vec![edit]),
@@ -75,7 +80,8 @@ fn line_ending<'a>(tree: &SyntaxTree<'a>, line: &Line<'_>) -> &'a str {
 /// Joins the new lines. If the old lines mix LF and CRLF, each unchanged line keeps its line ending.
 fn join_lines(tree: &SyntaxTree<'_>, old: &[Line<'_>], new: &[String]) -> String {
     let document_ending = with_line_ends_of(tree.text, "\n".to_owned());
-    let default_ending = old.first().map(|line| line_ending(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&document_ending);
+    let default_ending =
+        old.first().map(|line| line_ending(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&document_ending);
     let is_mixed = old.iter().any(|line| line_ending(tree, line) != default_ending);
     let (mut rest, mut out) = (old.iter(), String::new());
     for line in new {
@@ -150,7 +156,12 @@ fn replace_root(tree: &SyntaxTree<'_>, node: &SyntaxNode, value: &Node) -> Resul
 
 /// Replaces a value in a block collection. The value's first line goes after the `:` or `-`, and the rest goes after
 /// the end of that line, which preserves a trailing comment.
-fn replace_in_block(tree: &SyntaxTree<'_>, slot: Slot, old: Range<usize>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
+fn replace_in_block(
+    tree: &SyntaxTree<'_>,
+    slot: Slot,
+    old: Range<usize>,
+    value: &Node,
+) -> Result<Vec<Edit>, CannotEdit> {
     let mut rendered = String::new();
     if slot.is_item {
         rendered.push(' ');

@@ -60,7 +60,11 @@ impl<'a> SyntaxTree<'a> {
         for step in steps {
             let position = target.node.position(step)?;
             let node = target.node.child(position)?.ensure_editable()?;
-            target = Target { node, parent: Some((target.node, position)), is_in_flow: target.is_in_flow || target.node.is_flow };
+            target = Target {
+                node,
+                parent: Some((target.node, position)),
+                is_in_flow: target.is_in_flow || target.node.is_flow,
+            };
         }
         Ok(target)
     }

@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use super::{Format, Refusal, check_dns_name, decide};
+use super::{Format, Refusal, check_dns_name, require};
 
 /// The address of a node: IPv4 or a DNS name.
 pub const ADDRESS: Format = Format {
@@ -12,7 +12,7 @@ pub const ADDRESS: Format = Format {
     check: check_address,
 };
 
-/// A server of RocketMQ, as clients are told of it.
+/// The `HOST:PORT` address of a RocketMQ server.
 pub(crate) const SERVER: Format = Format {
     expected: "a host and a port",
     help: "write `HOST:PORT`, such as `192.168.1.10:9876`; each server is an item of its own",
@@ -34,16 +34,16 @@ pub const CLUSTER_DOMAIN: Format = Format {
     ..DOMAIN
 };
 
-/// A range of addresses.
+/// An IP address range in CIDR notation.
 pub const CIDR: Format = Format {
     expected: "a range of addresses",
     help: "write an address, `/` and the number of bits that all of them share, such as `203.0.113.0/24`",
     pattern: Some("^[0-9a-fA-F.:]+/[0-9]{1,3}$"),
-    check: check_range,
+    check: check_cidr,
 };
 
-/// The API server refuses a range whose address has host bits set, such as `10.0.0.1/24`.
-fn check_range(text: &str) -> Result<(), Refusal> {
+/// Validates a CIDR. The API server rejects one with host bits set, such as `10.0.0.1/24`.
+fn check_cidr(text: &str) -> Result<(), Refusal> {
     let range = text.split_once('/').and_then(|(address, bits)| Some((address.parse().ok()?, bits.parse().ok()?)));
     let (address, bits): (IpAddr, u32) = range.ok_or(Refusal::Plain)?;
     let (number, width) = match address {
@@ -53,8 +53,8 @@ fn check_range(text: &str) -> Result<(), Refusal> {
     if bits > width {
         return Err(Refusal::Plain);
     }
-    let beyond = u128::MAX.checked_shr(128 - width + bits).unwrap_or(0);
-    if number & beyond != 0 {
+    let host_mask = u128::MAX.checked_shr(128 - width + bits).unwrap_or(0);
+    if number & host_mask != 0 {
         return Err(Refusal::Because("write the first address of the range: bits behind those that are shared are 0"));
     }
     Ok(())
@@ -91,7 +91,7 @@ fn check_server(text: &str) -> Result<(), Refusal> {
     }
     let (host, port) = text.rsplit_once(':').ok_or(Refusal::Because("add the port, which is mostly 9876"))?;
     check_address(host)?;
-    decide(port.parse::<u16>().is_ok_and(|number| number > 0) && !port.starts_with(['0', '+']))
+    require(port.parse::<u16>().is_ok_and(|number| number > 0) && !port.starts_with(['0', '+']))
 }
 
 fn check_domain(text: &str) -> Result<(), Refusal> {
@@ -99,7 +99,7 @@ fn check_domain(text: &str) -> Result<(), Refusal> {
     if text.starts_with('.') || text.ends_with('.') {
         return Err(Refusal::Because("leave the dot at the start or the end out"));
     }
-    decide(!is_number)?;
+    require(!is_number)?;
     check_dns_name(text)
 }
 
@@ -139,13 +139,13 @@ mod tests {
     }
 
     #[test]
-    fn an_ipv6_address_is_refused_by_name() {
+    fn an_ipv6_address_is_rejected_with_specific_help() {
         let Err(Refusal::Because(help)) = check_address("fe80::1") else { panic!("accepted") };
         assert!(help.contains("does not support IPv6"), "{help}");
     }
 
     #[test]
-    fn the_help_names_capitals_and_schemes() {
+    fn help_mentions_upper_case_and_url_schemes() {
         for (format, text, want) in [
             (&SERVER, "Old-NS.example.com:9876", Some("lower case")),
             (&SERVER, "http://10.0.0.1:9876", Some("without `http://`")),
@@ -155,8 +155,8 @@ mod tests {
             (&DOMAIN, "MQ.example.com", Some("lower case")),
         ] {
             match ((format.check)(text), want) {
-                (Err(Refusal::Because(help)), Some(words)) => assert!(help.contains(words), "{text}: {help}"),
-                (refusal, want) => assert_eq!((refusal, want), (Err(Refusal::Plain), None), "{text}"),
+                (Err(Refusal::Because(help)), Some(expected)) => assert!(help.contains(expected), "{text}: {help}"),
+                (result, want) => assert_eq!((result, want), (Err(Refusal::Plain), None), "{text}"),
             }
         }
     }

@@ -1,19 +1,19 @@
-//! References to images, by the grammar that container runtimes have for them, and the parts of one.
+//! Image references and their components, following the grammar of container runtimes.
 
 use std::net::Ipv6Addr;
 
-use super::rocketmq::{is_port, is_word};
-use super::{Format, Refusal, decide, has_alphanumeric_ends, is_dns_name};
+use super::rocketmq::{is_name_char, is_port};
+use super::{Format, Refusal, has_alphanumeric_ends, is_dns_name, require};
 
-/// A reference to an image.
+/// An image reference.
 pub const IMAGE: Format = Format {
     expected: "an image reference",
     help: "write `repository:tag` or `repository@sha256:digest`, with a lower-case repository",
     pattern: Some("^[a-zA-Z0-9\\[][^\\s]*$"),
-    check: |text| decide(clear(text).is_some()),
+    check: |text| require(parse_unambiguous(text).is_some()),
 };
 
-/// The host of a registry with an optional path; a slash at its end means nothing.
+/// A registry host with an optional path. A trailing slash is ignored.
 pub const REGISTRY: Format = Format {
     expected: "the host of an image registry",
     help: "write `host`, `host:port` or `host/path`, such as `registry.example:5000`",
@@ -26,7 +26,9 @@ pub const REPOSITORY: Format = Format {
     expected: "an image repository",
     help: "write a lower-case name such as `apache/rocketmq`; the tag belongs into `image.tag`",
     pattern: Some("^[a-zA-Z0-9\\[][a-zA-Z0-9.:/_\\]-]*$"),
-    check: |text| decide(clear(text).is_some_and(|found| found.tag.is_none() && found.digest.is_none())),
+    check: |text| {
+        require(parse_unambiguous(text).is_some_and(|reference| reference.tag.is_none() && reference.digest.is_none()))
+    },
 };
 
 /// The tag of an image, or a digest.
@@ -34,24 +36,24 @@ pub const TAG: Format = Format {
     expected: "an image tag or digest",
     help: "write at most 128 letters, digits, `_`, `.` and `-`, or `sha256:` with 64 hexadecimal digits, or both with `@` between them",
     pattern: Some("^([A-Za-z0-9_][A-Za-z0-9_.-]{0,127}|([A-Za-z0-9_][A-Za-z0-9_.-]{0,127}@)?sha256:[a-f0-9]{64})$"),
-    check: |text| decide(is_tag(text) || is_sha256(text) || is_pinned_tag(text)),
+    check: |text| require(is_tag(text) || is_sha256(text) || is_pinned_tag(text)),
 };
 
-/// The parts of a reference, each as it is written.
+/// The components of an image reference, without normalization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reference<'a> {
-    /// The host of its registry with the port; without one, Docker Hub is meant.
+    /// The registry host and port. `None` means Docker Hub.
     pub registry: Option<&'a str>,
     /// The path in the registry.
     pub path: &'a str,
     /// The tag.
     pub tag: Option<&'a str>,
-    /// The digest with the name of its algorithm.
+    /// The digest, including the algorithm prefix.
     pub digest: Option<&'a str>,
 }
 
 impl<'a> Reference<'a> {
-    /// Reads a reference; returns nothing for a text that container runtimes refuse.
+    /// Parses a reference. Returns `None` if container runtimes would reject it.
     pub fn parse(text: &'a str) -> Option<Self> {
         let (rest, digest) = text.split_once('@').map_or((text, None), |(rest, digest)| (rest, Some(digest)));
         let tagged = rest.rsplit_once(':').filter(|(_, tag)| !tag.contains('/'));
@@ -59,17 +61,17 @@ impl<'a> Reference<'a> {
         let has_capital = |text: &str| text.bytes().any(|byte| byte.is_ascii_uppercase());
         let hosted = name.split_once('/').filter(|(first, _)| is_registry(first) || has_capital(first));
         let (registry, path) = hosted.map_or((None, name), |(registry, path)| (Some(registry), path));
-        // Docker takes 64 hexadecimal digits for the ID of a local image.
-        let is_number = text.len() == 64 && text.bytes().all(is_hex);
-        let is_sound = registry.is_none_or(is_host_and_port)
+        // Docker interprets 64 hexadecimal digits as the ID of a local image.
+        let is_image_id = text.len() == 64 && text.bytes().all(is_hex);
+        let is_valid = registry.is_none_or(is_host_and_port)
             && is_path(path)
             && tag.is_none_or(is_tag)
             && digest.is_none_or(is_digest)
-            && !is_number;
-        is_sound.then_some(Self { registry, path, tag, digest })
+            && !is_image_id;
+        is_valid.then_some(Self { registry, path, tag, digest })
     }
 
-    /// Returns registry and path as runtimes complete them: `nginx` is `docker.io/library/nginx`.
+    /// Returns the normalized repository name: `nginx` becomes `docker.io/library/nginx`.
     pub fn repository(&self) -> String {
         match self.registry {
             Some(registry) if registry != "docker.io" => format!("{registry}/{}", self.path),
@@ -79,19 +81,19 @@ impl<'a> Reference<'a> {
     }
 }
 
-/// Runtimes take the first part of a name for a registry when it cannot be a user of Docker Hub.
+/// Returns true if the first component of a name is a registry host, because it cannot be a Docker Hub user name.
 fn is_registry(first: &str) -> bool {
     first.contains(['.', ':']) || first == "localhost"
 }
 
-/// Reads a reference, and refuses one such as `Apache/rocketmq`: runtimes would look for it on a host named `Apache`.
-fn clear(text: &str) -> Option<Reference<'_>> {
-    Reference::parse(text).filter(|found| found.registry.is_none_or(is_registry))
+/// Parses a reference, but rejects one such as `Apache/rocketmq`, which runtimes would pull from a host named `Apache`.
+fn parse_unambiguous(text: &str) -> Option<Reference<'_>> {
+    Reference::parse(text).filter(|reference| reference.registry.is_none_or(is_registry))
 }
 
 fn check_registry(text: &str) -> Result<(), Refusal> {
     let (host, path) = text.split_once('/').unwrap_or((text, ""));
-    let why = match () {
+    let help = match () {
         () if text.contains("://") => {
             "leave the scheme out: write `registry.example:5000`, not `https://registry.example:5000`"
         }
@@ -107,7 +109,7 @@ fn check_registry(text: &str) -> Result<(), Refusal> {
              a bare name is taken for a user of Docker Hub"
         }
     };
-    Err(Refusal::Because(why))
+    Err(Refusal::Because(help))
 }
 
 fn is_host_and_port(text: &str) -> bool {
@@ -122,15 +124,15 @@ fn is_path(text: &str) -> bool {
     text.len() <= 255 && text.split('/').all(is_component)
 }
 
-/// Lower-case letters and digits; between them one `.`, one or two `_`, or any number of `-`.
+/// Returns true for lower-case letters and digits, separated by one `.`, one or two `_`, or any number of `-`.
 fn is_component(text: &str) -> bool {
-    let is_inner = |found: char| found.is_ascii_lowercase() || found.is_ascii_digit();
+    let is_inner = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
     let is_separator = |part: &str| matches!(part, "." | "_" | "__") || part.bytes().all(|byte| byte == b'-');
     has_alphanumeric_ends(text) && text.split(is_inner).all(is_separator)
 }
 
 fn is_tag(text: &str) -> bool {
-    let is_inner = |byte: u8| is_word(byte) || byte == b'.';
+    let is_inner = |byte: u8| is_name_char(byte) || byte == b'.';
     (1..=128).contains(&text.len()) && text.bytes().all(is_inner) && !text.starts_with(['.', '-'])
 }
 
@@ -199,21 +201,21 @@ mod tests {
     }
 
     #[test]
-    fn a_registry_that_is_written_as_an_address_gets_a_fitting_help() {
-        for (text, word) in [
+    fn a_registry_url_gets_specific_help() {
+        for (text, expected) in [
             ("https://registry.local", "leave the scheme out"),
             ("user:word@registry.local", "leave the user"),
             ("registry", "a bare name"),
             ("registry/mirror", "a bare name"),
         ] {
             let Err(Refusal::Because(help)) = check_registry(text) else { panic!("{text}") };
-            assert!(help.contains(word), "{text}: {help}");
+            assert!(help.contains(expected), "{text}: {help}");
         }
     }
 
-    /// The wants are the answers of `github.com/distribution/reference`.
+    /// The expected values come from `github.com/distribution/reference`.
     #[test]
-    fn references_are_those_of_container_runtimes() {
+    fn references_parse_as_in_container_runtimes() {
         let (sha512, number) = (format!("a@sha512:{}", "0".repeat(128)), "0a".repeat(32));
         for (text, want) in [
             ("nginx", Some("docker.io/library/nginx")),
@@ -244,7 +246,7 @@ mod tests {
             ("{{ .Values.image }}", None),
             ("ko://example.com/cmd", None),
         ] {
-            assert_eq!(Reference::parse(text).map(|found| found.repository()).as_deref(), want, "{text}");
+            assert_eq!(Reference::parse(text).map(|reference| reference.repository()).as_deref(), want, "{text}");
         }
     }
 }

@@ -1,14 +1,14 @@
-//! Forms that the Kubernetes API server demands.
+//! String formats that the Kubernetes API server requires.
 
-use super::{Format, Refusal, decide, has_alphanumeric_ends, is_dns_name};
+use super::{Format, Refusal, has_alphanumeric_ends, is_dns_name, require};
 use crate::k8s::Quantity;
 
-/// Any text, of one line or of many.
+/// Any single-line or multi-line string.
 pub const TEXT: Format = Format {
     expected: "text without control characters",
     help: "write the text without control characters other than line ends and tabs",
     pattern: None,
-    check: |text| decide(!text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'))),
+    check: |text| require(!text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'))),
 };
 
 /// The name of an object.
@@ -16,26 +16,26 @@ pub const NAME: Format = Format {
     expected: "a name as Kubernetes takes it",
     help: "write lower-case letters, digits, `-` and `.`, with a letter or digit at both ends, at most 253 characters",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
-    check: |text| decide(is_dns_name(text)),
+    check: |text| require(is_dns_name(text)),
 };
 
-/// The name of a Secret that exists.
+/// The name of an existing Secret.
 pub const SECRET_NAME: Format = Format {
     expected: "the name of a Secret",
     help: "write the name of a Secret in the namespace of the release, not its content",
     ..NAME
 };
 
-/// The key of a label that is only read, such as one of a node.
+/// The key of a label that `rmq` only selects on, such as a node label.
 pub const LABEL_KEY: Format = Format {
     expected: "a label key",
     help: "write `name` or `domain/name`: at most 63 letters, digits, `-`, `_` and `.` after the slash",
     pattern: Some("^([a-z0-9][a-z0-9.-]*/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$"),
-    check: |text| decide(is_qualified_name(text)),
+    check: |text| require(is_qualified_name(text)),
 };
 
-/// The key of a label that `rmq` writes for the user.
-pub const OWN_LABEL_KEY: Format = Format { check: check_own_label, ..LABEL_KEY };
+/// The key of a user-defined label that `rmq` adds to objects.
+pub const OWN_LABEL_KEY: Format = Format { check: check_user_label, ..LABEL_KEY };
 
 /// The key of an annotation.
 pub const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LABEL_KEY };
@@ -45,10 +45,10 @@ pub const LABEL_VALUE: Format = Format {
     expected: "a label value",
     help: "write at most 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both ends",
     pattern: Some("^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$"),
-    check: |text| decide(text.is_empty() || is_label_text(text)),
+    check: |text| require(text.is_empty() || is_label_text(text)),
 };
 
-/// The name of a resource of a container.
+/// The name of a container resource, such as `cpu`.
 pub const RESOURCE_NAME: Format = Format {
     expected: "the name of a resource",
     help: "write `cpu`, `memory`, `ephemeral-storage`, `hugepages-SIZE`, or a name with a domain such as `vendor.com/nic`",
@@ -56,7 +56,7 @@ pub const RESOURCE_NAME: Format = Format {
     check: check_resource,
 };
 
-/// An amount, zero included.
+/// A non-negative quantity.
 pub const QUANTITY: Format = Format {
     expected: "a quantity",
     help: "write a number with at most one suffix: `m`, `k`, `M`, `G`, `T`, `Ki`, `Mi`, `Gi`, `Ti`",
@@ -64,7 +64,7 @@ pub const QUANTITY: Format = Format {
     check: check_quantity,
 };
 
-/// A size in bytes; the smallest of them is a mebibyte, because a smaller one is a forgotten suffix.
+/// A size in bytes of at least 1Mi. A smaller value almost certainly lacks its suffix.
 pub const SIZE: Format = Format {
     expected: "a size of 1Mi or more",
     help: "write a number of bytes with a suffix, such as `512Mi` or `20Gi`",
@@ -83,17 +83,17 @@ fn check_quantity(text: &str) -> Result<(), Refusal> {
             Refusal::Because("leave the `B` out: Kubernetes writes `Gi` for 1024^3 bytes and `G` for 1000^3 bytes")
         }
         () if text.contains(char::is_whitespace) => Refusal::Because("write the number and its suffix without a space"),
-        () if is_miscased(text) => Refusal::Because("mind the case: `Ki`, `Mi`, `Gi`, `Ti`, but `k` and `m`"),
+        () if has_wrong_case(text) => Refusal::Because("mind the case: `Ki`, `Mi`, `Gi`, `Ti`, but `k` and `m`"),
         () => Refusal::Plain,
     })
 }
 
-/// A suffix that another case would make right.
-fn is_miscased(text: &str) -> bool {
+/// Returns true if the suffix would be valid in a different letter case.
+fn has_wrong_case(text: &str) -> bool {
     let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let suffix = text.get(number.len()..).unwrap_or_default().to_ascii_lowercase();
-    let proper = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "k", "G", "T", "P"];
-    proper.iter().any(|known| known.to_ascii_lowercase() == suffix)
+    let valid_suffixes = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "k", "G", "T", "P"];
+    valid_suffixes.iter().any(|valid| valid.to_ascii_lowercase() == suffix)
 }
 
 fn check_size(text: &str) -> Result<(), Refusal> {
@@ -106,23 +106,23 @@ fn check_size(text: &str) -> Result<(), Refusal> {
     if quantity.is_some_and(|quantity| quantity.units() >= 1 << 20) {
         return Ok(());
     }
-    let forgotten = Refusal::Because("add a suffix, such as `Mi` or `Gi`: a bare number means bytes");
-    Err(if is_bare { forgotten } else { Refusal::Plain })
+    let missing_suffix = Refusal::Because("add a suffix, such as `Mi` or `Gi`: a bare number means bytes");
+    Err(if is_bare { missing_suffix } else { Refusal::Plain })
 }
 
-fn check_own_label(text: &str) -> Result<(), Refusal> {
-    let is_ours = ["app.kubernetes.io/", "rmq.dev/"].iter().any(|prefix| text.starts_with(prefix));
-    if is_ours {
+fn check_user_label(text: &str) -> Result<(), Refusal> {
+    let is_reserved = ["app.kubernetes.io/", "rmq.dev/"].iter().any(|prefix| text.starts_with(prefix));
+    if is_reserved {
         return Err(Refusal::Because(
             "leave it out: `rmq` sets the labels under `app.kubernetes.io/` and `rmq.dev/` itself, and selectors use them",
         ));
     }
-    decide(is_qualified_name(text))
+    require(is_qualified_name(text))
 }
 
 fn check_resource(text: &str) -> Result<(), Refusal> {
     let is_native = matches!(text, "cpu" | "memory" | "ephemeral-storage") || text.starts_with("hugepages-");
-    decide((is_native || text.contains('/')) && is_qualified_name(text))
+    require((is_native || text.contains('/')) && is_qualified_name(text))
 }
 
 fn is_qualified_name(text: &str) -> bool {
@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_labels_and_amounts() {
+    fn names_labels_and_quantities() {
         let long = "a".repeat(64);
         for (format, text, want) in [
             (&NAME, "fast-ssd", true),
@@ -182,12 +182,12 @@ mod tests {
     }
 
     #[test]
-    fn wrong_suffixes_get_a_fitting_help() {
-        for (text, word) in
+    fn wrong_suffixes_get_specific_help() {
+        for (text, expected) in
             [("2GB", "leave the `B`"), ("2gi", "mind the case"), ("2 Gi", "without a space"), ("-1", "not negative")]
         {
             let Err(Refusal::Because(help)) = check_quantity(text) else { panic!("{text}") };
-            assert!(help.contains(word), "{text}: {help}");
+            assert!(help.contains(expected), "{text}: {help}");
         }
     }
 }

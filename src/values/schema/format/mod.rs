@@ -1,6 +1,6 @@
-//! The forms that texts among the values may have.
+//! Formats of string values.
 //!
-//! A form knows what it expects in words, how it is repaired, and, where one exists, the pattern for the JSON schema.
+//! A format has a validator, a description, help for fixing an invalid value, and optionally a JSON Schema pattern.
 
 mod address;
 mod image;
@@ -16,53 +16,53 @@ pub use kubernetes::{
     ANNOTATION_KEY, LABEL_KEY, LABEL_VALUE, NAME, OWN_LABEL_KEY, QUANTITY, RESOURCE_NAME, SECRET_NAME, SIZE, TEXT,
 };
 pub use patch::{KIND, PATCH_OPERATION, POINTER};
-pub(crate) use rocketmq::hides_option;
+pub(crate) use rocketmq::contains_second_option;
 pub use rocketmq::{
     ABSOLUTE_PATH, BROKER_NAME, CONFIG_KEY, CONFIG_VALUE, CONSUMER_GROUP, DURATION, GROUP_INDEX, INTERVAL, JVM_OPTION,
     PEER, PORT_RANGE, RESOURCE, TOPIC, USER_NAME, VERSION, seconds,
 };
 pub use timezone::TIMEZONE;
 
-/// The form of a text.
+/// The format of a string.
 #[derive(Debug)]
 pub struct Format {
     /// What is expected, with an article.
     pub expected: &'static str,
-    /// How to write it: an imperative clause.
+    /// How to write a valid value, as an imperative clause.
     pub help: &'static str,
-    /// A pattern in the dialect of JSON schema that accepts every text that the form accepts, and perhaps more.
+    /// A JSON Schema pattern that matches every valid string. It may match invalid ones too.
     pub pattern: Option<&'static str>,
-    /// Decides; a refusal may bring a better help.
+    /// Validates a string. The error may carry more specific help.
     pub check: fn(&str) -> Result<(), Refusal>,
 }
 
-/// Why a text does not have the form.
+/// The error for a string that does not match a format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// The help of the form says what to do.
+    /// The format's general help applies.
     Plain,
-    /// This help fits better.
+    /// More specific help for this string.
     Because(&'static str),
 }
 
 impl Format {
-    /// Returns true when the text has the form.
+    /// Returns true if the string matches the format.
     pub fn accepts(&self, text: &str) -> bool {
         (self.check)(text).is_ok()
     }
 }
 
-fn decide(accepted: bool) -> Result<(), Refusal> {
-    if accepted { Ok(()) } else { Err(Refusal::Plain) }
+fn require(is_valid: bool) -> Result<(), Refusal> {
+    if is_valid { Ok(()) } else { Err(Refusal::Plain) }
 }
 
-/// Letters, digits and inner `-`: one part of a DNS name in Kubernetes.
+/// Returns true for an RFC 1123 label: lower-case letters, digits and inner `-`.
 fn is_dns_label(text: &str) -> bool {
     let is_inner = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     text.len() <= 63 && text.bytes().all(is_inner) && has_alphanumeric_ends(text)
 }
 
-/// DNS labels with dots between them.
+/// Returns true for an RFC 1123 subdomain: DNS labels separated by dots.
 fn is_dns_name(text: &str) -> bool {
     text.len() <= 253 && text.split('.').all(is_dns_label)
 }
@@ -71,7 +71,7 @@ fn check_dns_name(text: &str) -> Result<(), Refusal> {
     if !is_dns_name(text) && is_dns_name(&text.to_ascii_lowercase()) {
         return Err(Refusal::Because("write the name in lower case"));
     }
-    decide(is_dns_name(text))
+    require(is_dns_name(text))
 }
 
 fn has_alphanumeric_ends(text: &str) -> bool {
@@ -79,11 +79,11 @@ fn has_alphanumeric_ends(text: &str) -> bool {
     is_end(text.as_bytes().first()) && is_end(text.as_bytes().last())
 }
 
-fn has_no_control(text: &str) -> bool {
+fn has_no_control_chars(text: &str) -> bool {
     !text.chars().any(char::is_control)
 }
 
-/// Returns true for one to `most` digits.
-fn is_number(text: &str, most: usize) -> bool {
-    (1..=most).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
+/// Returns true for one to `max_digits` digits.
+fn is_number(text: &str, max_digits: usize) -> bool {
+    (1..=max_digits).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -1,6 +1,6 @@
-//! Forms of patches.
+//! String formats for patches.
 
-use super::{Format, decide};
+use super::{Format, require};
 
 const OPERATIONS: [&str; 6] = ["add", "remove", "replace", "move", "copy", "test"];
 
@@ -10,8 +10,8 @@ pub const KIND: Format = Format {
     help: "write it as the manifests do, such as `StatefulSet`",
     pattern: Some("^[A-Z][A-Za-z0-9]{0,62}$"),
     check: |text| {
-        let is_word = text.len() <= 63 && text.bytes().all(|byte| byte.is_ascii_alphanumeric());
-        decide(is_word && text.starts_with(|first: char| first.is_ascii_uppercase()))
+        let is_alphanumeric = text.len() <= 63 && text.bytes().all(|byte| byte.is_ascii_alphanumeric());
+        require(is_alphanumeric && text.starts_with(|first: char| first.is_ascii_uppercase()))
     },
 };
 
@@ -20,7 +20,7 @@ pub const PATCH_OPERATION: Format = Format {
     expected: "an operation of a JSON patch",
     help: "write `add`, `remove`, `replace`, `move`, `copy` or `test`",
     pattern: Some("^(add|remove|replace|move|copy|test)$"),
-    check: |text| decide(OPERATIONS.contains(&text)),
+    check: |text| require(OPERATIONS.contains(&text)),
 };
 
 /// A JSON pointer to a field.
@@ -30,6 +30,6 @@ pub const POINTER: Format = Format {
     pattern: Some("^/([^~]|~[01])*$"),
     check: |text| {
         let is_escaped = |rest: &str| rest.starts_with(['0', '1']);
-        decide(text.starts_with('/') && text.split('~').skip(1).all(is_escaped))
+        require(text.starts_with('/') && text.split('~').skip(1).all(is_escaped))
     },
 };

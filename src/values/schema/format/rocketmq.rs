@@ -1,9 +1,9 @@
-//! Forms of RocketMQ, and of paths.
+//! String formats for RocketMQ names and settings, JVM options, durations and paths.
 
-use super::{Format, Refusal, decide, has_no_control, is_dns_name, is_number};
+use super::{Format, Refusal, has_no_control_chars, is_dns_name, is_number, require};
 use crate::k8s::PortRange;
 
-/// A version of RocketMQ.
+/// A RocketMQ version.
 pub const VERSION: Format = Format {
     expected: "a version of three numbers",
     help: "write the full version, such as `4.9.7`; the image is chosen with `image.repository` and `image.tag`",
@@ -11,28 +11,30 @@ pub const VERSION: Format = Format {
     check: check_version,
 };
 
-/// The name of a RocketMQ cluster or broker: it becomes the name of a topic.
+/// The name of a RocketMQ cluster or broker. RocketMQ creates a topic with this name.
 pub const BROKER_NAME: Format = Format {
     expected: "a name as RocketMQ takes it",
     help: "write at most 127 letters, digits, `-` and `_`, not beginning with `-`: RocketMQ makes a topic of this name",
     pattern: Some("^[A-Za-z0-9_][A-Za-z0-9_-]{0,126}$"),
-    check: |text| decide((1..=127).contains(&text.len()) && text.bytes().all(is_word) && !text.starts_with('-')),
+    check: |text| require((1..=127).contains(&text.len()) && text.bytes().all(is_name_char) && !text.starts_with('-')),
 };
 
-/// The name of an account.
+/// The name of an ACL user.
 pub const USER_NAME: Format = Format {
     expected: "the name of an account",
     help: "write at most 64 letters, digits, `-`, `_` and `.`",
     pattern: Some("^[A-Za-z0-9_.-]{1,64}$"),
-    check: |text| decide((1..=64).contains(&text.len()) && text.bytes().all(|byte| is_word(byte) || byte == b'.')),
+    check: |text| {
+        require((1..=64).contains(&text.len()) && text.bytes().all(|byte| is_name_char(byte) || byte == b'.'))
+    },
 };
 
-/// A topic, a group, or all of them.
+/// The resource of an ACL rule: a topic, a consumer group, or `*`.
 pub const RESOURCE: Format = Format {
     expected: "a name as RocketMQ takes it, or `*`",
     help: "write letters, digits, `-` and `_`, such as `orders`, or `*` for all; a part of a name does not do",
     pattern: Some("^([A-Za-z0-9_-]*|[*])$"),
-    check: |text| decide(text == "*" || (text.len() <= 127 && text.bytes().all(is_word))),
+    check: |text| require(text == "*" || (text.len() <= 127 && text.bytes().all(is_name_char))),
 };
 
 /// A topic that applications may use.
@@ -40,18 +42,18 @@ pub const TOPIC: Format = Format {
     expected: "the name of a topic",
     help: "write at most 127 letters, digits, `-` and `_`, such as `orders`, and none that RocketMQ uses itself",
     pattern: Some("^[A-Za-z0-9_-]{1,127}$"),
-    check: |text| decide((1..=127).contains(&text.len()) && text.bytes().all(is_word) && !is_system_topic(text)),
+    check: |text| require((1..=127).contains(&text.len()) && text.bytes().all(is_name_char) && !is_system_topic(text)),
 };
 
-/// A group of consumers.
+/// The name of a consumer group.
 pub const CONSUMER_GROUP: Format = Format {
     expected: "the name of a consumer group",
     help: "write at most 120 letters, digits, `-` and `_`, such as `order-workers`",
     pattern: Some("^[A-Za-z0-9_-]{1,120}$"),
-    check: |text| decide((1..=120).contains(&text.len()) && text.bytes().all(is_word)),
+    check: |text| require((1..=120).contains(&text.len()) && text.bytes().all(is_name_char)),
 };
 
-/// Returns true for topics that RocketMQ keeps for itself: brokers refuse to make them.
+/// Returns true for RocketMQ's reserved system topics, which brokers do not let users create.
 fn is_system_topic(topic: &str) -> bool {
     const NAMES: [&str; 7] = [
         "TBW102",
@@ -70,34 +72,34 @@ pub const ABSOLUTE_PATH: Format = Format {
     expected: "an absolute path",
     help: "write a path that begins with `/`, without `..` and without `:`, such as `/var/lib/rocketmq`",
     pattern: Some("^/"),
-    check: |text| decide(is_absolute_path(text)),
+    check: |text| require(is_absolute_path(text)),
 };
 
-/// The key of a properties file.
+/// A key in a properties file.
 pub const CONFIG_KEY: Format = Format {
     expected: "a config key",
     help: "write the key as RocketMQ spells it: letters, digits, `.`, `_` and `-`, such as `flushDiskType`",
     pattern: Some("^[A-Za-z][A-Za-z0-9_.-]*$"),
-    check: |text| decide(is_config_key(text)),
+    check: |text| require(is_config_key(text)),
 };
 
-/// The value of a properties file: RocketMQ keeps blanks around it, and they break numbers and names.
+/// A value in a properties file. Surrounding whitespace is rejected: RocketMQ keeps it, which breaks numbers and names.
 pub const CONFIG_VALUE: Format = Format {
     expected: "a config value on one line",
     help: "write the value on one line, without blanks around it",
     pattern: None,
-    check: |text| decide(has_no_control(text) && text.trim() == text),
+    check: |text| require(has_no_control_chars(text) && text.trim() == text),
 };
 
-/// The number of a broker group.
+/// The index of a broker group.
 pub const GROUP_INDEX: Format = Format {
     expected: "the number of a broker group",
     help: "write the number of the group, counted from 0, as the key: `\"0\": {brokerName: broker-a}`",
     pattern: Some("^(0|[1-9][0-9]{0,3})$"),
-    check: |text| decide(is_group_index(text)),
+    check: |text| require(is_group_index(text)),
 };
 
-/// One option of the JVM.
+/// A single JVM option.
 pub const JVM_OPTION: Format = Format {
     expected: "one option of the Java machine",
     help: "write each option as an item of its own that begins with `-`, such as `-XX:+UseG1GC`",
@@ -105,7 +107,7 @@ pub const JVM_OPTION: Format = Format {
     check: check_jvm_option,
 };
 
-/// Memory that the options set would not be counted against the limit of the container.
+/// Rejects memory options, among others, because they would bypass the check against the container's memory limit.
 fn check_jvm_option(text: &str) -> Result<(), Refusal> {
     if ["-Xms", "-Xmx"].iter().any(|option| text.starts_with(option)) {
         return Err(Refusal::Because("set `heap` instead: it is checked against the memory limit"));
@@ -119,12 +121,18 @@ fn check_jvm_option(text: &str) -> Result<(), Refusal> {
             "write `=` in place of the space, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
-    let is_one = head == text || takes_blanks(head);
-    decide(is_one && text.starts_with('-') && text.len() > 1 && has_no_control(text) && text.trim() == text)
+    let is_single_option = head == text || allows_spaces(head);
+    require(
+        is_single_option
+            && text.starts_with('-')
+            && text.len() > 1
+            && has_no_control_chars(text)
+            && text.trim() == text,
+    )
 }
 
-/// Returns true for the start of an option whose value is a text: with a blank in any other, Java does not start.
-fn takes_blanks(head: &str) -> bool {
+/// Returns true if the option has a string value, which may contain spaces. A space in any other option stops the JVM.
+fn allows_spaces(head: &str) -> bool {
     match head.strip_prefix("-XX:") {
         Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
             let number = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
@@ -134,55 +142,55 @@ fn takes_blanks(head: &str) -> bool {
     }
 }
 
-/// Returns true when Java takes a second option in the text for a part of the first.
-pub(crate) fn hides_option(text: &str) -> bool {
+/// Returns true if the string contains a second option, which the JVM would read as part of the first.
+pub(crate) fn contains_second_option(text: &str) -> bool {
     text.starts_with('-') && [" -D", " -X", " --"].iter().any(|start| text.contains(start))
 }
 
-/// A member of a Raft group as DLedger writes it.
+/// A Raft peer in DLedger's notation.
 pub const PEER: Format = Format {
     expected: "a Raft peer",
     help: "write `ID-HOST:PORT` with an id of one letter and a number, such as `n0-broker-0.example.svc:40911`",
     pattern: Some("^[a-z][0-9]{1,4}-[a-z0-9.-]+:[0-9]{1,5}$"),
-    check: |text| decide(is_peer(text)),
+    check: |text| require(is_peer(text)),
 };
 
-/// A time as Prometheus writes it.
+/// A Prometheus duration with a single unit.
 pub const DURATION: Format = Format {
     expected: "a time",
     help: "write a whole number and `s`, `m` or `h`, such as `30s` or `10m`",
     pattern: Some("^[1-9][0-9]{0,4}[smh]$"),
-    check: |text| decide(seconds(text).is_some()),
+    check: |text| require(seconds(text).is_some()),
 };
 
-/// A scrape interval. Prometheus takes a series for gone after five minutes, so it must be well below that.
+/// A scrape interval. It must be well below five minutes, after which Prometheus considers a series stale.
 pub const INTERVAL: Format = Format {
     expected: "a time of at most two minutes",
     help: "write a whole number and `s`, such as `30s`",
     pattern: Some("^[1-9][0-9]{0,2}[sm]$"),
-    check: |text| decide(seconds(text).is_some_and(|seconds| seconds <= 120)),
+    check: |text| require(seconds(text).is_some_and(|seconds| seconds <= 120)),
 };
 
-/// Returns the seconds of a [`DURATION`].
+/// Converts a [`DURATION`] to seconds.
 pub fn seconds(text: &str) -> Option<u32> {
     let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
 
-    let of_unit = match unit {
+    let unit_seconds = match unit {
         "s" => 1,
         "m" => 60,
         "h" => 3600,
         _ => return None,
     };
     let count: u32 = number.parse().ok()?;
-    (is_number(number, 5) && !number.starts_with('0')).then(|| count * of_unit)
+    (is_number(number, 5) && !number.starts_with('0')).then(|| count * unit_seconds)
 }
 
-/// Two ports with a `-` between them.
+/// A port range, such as `30000-32767`.
 pub const PORT_RANGE: Format = Format {
     expected: "a range of ports",
     help: "write the lowest and the highest port with `-` between them, such as `30000-32767`",
     pattern: Some("^[0-9]{1,5}-[0-9]{1,5}$"),
-    check: |text| decide(PortRange::parse(text).is_some()),
+    check: |text| require(PortRange::parse(text).is_some()),
 };
 
 fn check_version(text: &str) -> Result<(), Refusal> {
@@ -195,7 +203,7 @@ fn check_version(text: &str) -> Result<(), Refusal> {
     Err(Refusal::Plain)
 }
 
-pub(super) fn is_word(byte: u8) -> bool {
+pub(super) fn is_name_char(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_')
 }
 
@@ -204,13 +212,14 @@ pub(super) fn is_port(text: &str) -> bool {
 }
 
 fn is_absolute_path(text: &str) -> bool {
-    let is_good = has_no_control(text) && !text.contains([':', '\\']) && text.trim() == text && text.len() <= 4096;
-    is_good && text.starts_with('/') && !text.split('/').any(|part| part == "..")
+    let is_valid =
+        has_no_control_chars(text) && !text.contains([':', '\\']) && text.trim() == text && text.len() <= 4096;
+    is_valid && text.starts_with('/') && !text.split('/').any(|part| part == "..")
 }
 
 fn is_config_key(text: &str) -> bool {
-    let is_good = text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.len() <= 128;
-    is_good && text.bytes().all(|byte| is_word(byte) || byte == b'.')
+    let is_valid = text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.len() <= 128;
+    is_valid && text.bytes().all(|byte| is_name_char(byte) || byte == b'.')
 }
 
 fn is_group_index(text: &str) -> bool {
@@ -229,7 +238,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_of_rocketmq() {
+    fn rocketmq_formats() {
         for (format, text, want) in [
             (&VERSION, "4.9.7", true),
             (&VERSION, "5.5.0", true),
@@ -291,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn options_with_blanks() {
+    fn jvm_options_with_spaces() {
         for (text, want) in [
             ("-Xss1m -XX:+UseG1GC", false),
             ("-XX:+UseG1GC -Xss1m", false),

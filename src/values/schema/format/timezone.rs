@@ -2,10 +2,10 @@
 
 use super::{Format, Refusal};
 
-/// A time zone that Java knows by this name.
+/// A time zone ID that Java recognizes.
 ///
-/// **Invariant:** `timezones.txt` holds what the Java of every RocketMQ image has. Left out are the names that came after
-/// 2018, and those of three letters that mean one zone to Java and another to their user.
+/// **Invariant:** `timezones.txt` lists only IDs that the JVM of every RocketMQ image supports. It omits IDs added
+/// after 2018, and ambiguous three-letter IDs that Java may resolve to a different zone than the user intends.
 pub const TIMEZONE: Format = Format {
     expected: "a time zone that Java knows",
     help: "write a name of the tz database, such as `UTC` or `Asia/Shanghai`",
@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_java_knows_is_a_zone() {
+    fn only_zones_known_to_java_are_accepted() {
         for text in ["UTC", "Asia/Shanghai", "America/Argentina/Buenos_Aires", "Etc/GMT+8", "Singapore", "PRC"] {
             assert!(TIMEZONE.accepts(text), "{text}");
         }

@@ -1,30 +1,30 @@
-//! Writing the assignments of an expression into the merged tree.
+//! Applies the assignments of a `--set` expression to the merged tree.
 
-use super::{Assignment, Part, Reading, parse, value::stamp};
+use super::{Assignment, Segment, ValueSyntax, parse, value::set_locations};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::values::schema::merge::merge;
 use crate::yaml::{Entry, Mapping, Node, Step, Value};
 
-/// Reads an expression and writes its values into the tree.
+/// Parses an expression and applies its assignments to the tree.
 ///
 /// # Errors
 ///
-/// Those of [`parse`], and `INVALID_SET` for a path through a value of another type.
-pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, reading: &Reading) -> Result<(), Diagnostics> {
-    if matches!(reading, Reading::Json) && text.trim_start().starts_with('{') {
+/// Fails like [`parse`], and with `INVALID_SET` if a path passes through a value of the wrong type.
+pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, syntax: &ValueSyntax) -> Result<(), Diagnostics> {
+    if matches!(syntax, ValueSyntax::Json) && text.trim_start().starts_with('{') {
         return apply_object(tree, text, source);
     }
-    let assignments = parse(text, Some(source), reading)?;
+    let assignments = parse(text, Some(source), syntax)?;
     let mut root = Node::generated(std::mem::take(tree));
-    let done = assignments.into_iter().try_for_each(|assignment| assign(&mut root, assignment));
+    let result = assignments.into_iter().try_for_each(|assignment| assign(&mut root, assignment));
     if let Value::Mapping(changed) = root.value {
         *tree = changed;
     }
-    done
+    result
 }
 
-/// `--set-json '{…}'`: a whole tree.
+/// Merges the JSON object of `--set-json '{…}'` into the tree.
 fn apply_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result<(), Diagnostics> {
     let location = Location { source, span: Span::new(0, text.len()) };
     let Ok(mut node) = serde_json::from_str::<Node>(text) else {
@@ -33,35 +33,35 @@ fn apply_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result<(), 
             .help("write one JSON object, or `key=JSON`")
             .into());
     };
-    stamp(&mut node, Some(location));
-    if let Value::Mapping(over) = node.value {
-        merge(tree, over);
+    set_locations(&mut node, Some(location));
+    if let Value::Mapping(overlay) = node.value {
+        merge(tree, overlay);
     }
     Ok(())
 }
 
 fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result<(), Diagnostics> {
     let null = Node { value: Value::Null, location: value.location };
-    let mut above: Option<&Part> = None;
-    for (number, part @ (step, written)) in path.iter().enumerate() {
-        // The place of the collection that this step leads into: its key, or for an item this step.
-        let (is_item, location) = match above.replace(part) {
+    let mut previous: Option<&Segment> = None;
+    for (position, segment @ (step, step_location)) in path.iter().enumerate() {
+        // Locate the collection that this step indexes: at its key, or at this step if it is a list item.
+        let (is_item, location) = match previous.replace(segment) {
             Some((Step::Key(_), key)) => (false, *key),
-            other => (other.is_some(), *written),
+            other => (other.is_some(), *step_location),
         };
-        let (empty, wanted) = match step {
+        let (empty, expected) = match step {
             Step::Key(_) => (Value::Mapping(Mapping::new()), "mapping"),
             Step::Index(_) => (Value::Sequence(Vec::new()), "list"),
         };
-        // As in Helm, a key also replaces an item that is no mapping.
+        // As in Helm, a key also replaces a list item that is not a mapping.
         if node.value == Value::Null || (is_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
             *node = Node { value: empty, location };
         }
-        let found = node.value.type_name();
+        let actual = node.value.type_name();
         let child = match (step, &mut node.value) {
             (Step::Key(key), Value::Mapping(mapping)) => {
-                if number + 1 == path.len() || mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null) {
-                    mapping.insert(Entry { key: key.clone(), key_location: *written, value: null.clone() });
+                if position + 1 == path.len() || mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null) {
+                    mapping.insert(Entry { key: key.clone(), key_location: *step_location, value: null.clone() });
                 }
                 mapping.get_mut(key).map(|entry| &mut entry.value)
             }
@@ -72,7 +72,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             _ => None,
         };
         node = child.ok_or_else(|| {
-            let message = say!("the path goes through a {}, but the value there is {}", wanted, found);
+            let message = say!("the path goes through a {}, but the value there is {}", expected, actual);
             let help = "set the whole value with `--set-json`, or change the file that gives it";
             Diagnostic::error(code::INVALID_SET, message).at(location).help(help)
         })?;

@@ -1,70 +1,70 @@
-//! The characters of an expression with their offsets.
+//! The scanner for `--set` expressions.
 
 use crate::diagnostic::source::Span;
 
-/// A text that is read from left to right.
+/// A cursor over an expression.
 pub(super) struct Scanner<'a> {
     text: &'a str,
-    at: usize,
+    position: usize,
 }
 
-/// A stretch of text without its escapes.
-pub(super) struct Piece {
-    /// The text.
+/// The text between two delimiters.
+pub(super) struct Token {
+    /// The text, unescaped.
     pub(super) text: String,
-    /// Its bytes in the expression, escapes counted.
+    /// The span in the expression, including escapes.
     pub(super) span: Span,
-    /// The character that ended it and was read too; absent at the end of the expression.
+    /// The consumed delimiter that ended the token, or `None` at the end of the expression.
     pub(super) stop: Option<char>,
 }
 
 impl<'a> Scanner<'a> {
     pub(super) fn new(text: &'a str) -> Self {
-        Self { text, at: 0 }
+        Self { text, position: 0 }
     }
 
     pub(super) fn is_at_end(&self) -> bool {
-        self.at >= self.text.len()
+        self.position >= self.text.len()
     }
 
     pub(super) fn offset(&self) -> usize {
-        self.at
+        self.position
     }
 
-    /// Returns what was not read yet.
+    /// Returns the remaining input.
     pub(super) fn rest(&self) -> &'a str {
-        self.text.get(self.at..).unwrap_or_default()
+        self.text.get(self.position..).unwrap_or_default()
     }
 
-    /// Moves on; `bytes` must end at a character.
+    /// Advances by `bytes`, which must end on a character boundary.
     pub(super) fn skip(&mut self, bytes: usize) {
-        self.at += bytes;
+        self.position += bytes;
     }
 
-    /// Reads this character if it is the next one.
-    pub(super) fn take(&mut self, wanted: char) -> bool {
-        self.rest().starts_with(wanted) && self.next().is_some()
+    /// Consumes the next character if it is `expected`.
+    pub(super) fn consume(&mut self, expected: char) -> bool {
+        self.rest().starts_with(expected) && self.next().is_some()
     }
 
     fn next(&mut self) -> Option<char> {
         let next = self.rest().chars().next()?;
-        self.at += next.len_utf8();
+        self.position += next.len_utf8();
         Some(next)
     }
 
-    /// Reads up to and with the first unescaped stop; a backslash takes the next character as it is.
-    pub(super) fn until(&mut self, stops: &[char]) -> Piece {
-        let start = self.at;
+    /// Reads a token and consumes the first unescaped delimiter in `stops`. A backslash escapes the next character.
+    pub(super) fn until(&mut self, stops: &[char]) -> Token {
+        let start = self.position;
         let mut text = String::new();
         loop {
-            let end = self.at;
+            let end = self.position;
             match self.next() {
                 Some(stop) if stops.contains(&stop) => {
-                    return Piece { text, span: Span::new(start, end), stop: Some(stop) };
+                    return Token { text, span: Span::new(start, end), stop: Some(stop) };
                 }
                 Some('\\') => text.extend(self.next()),
                 Some(character) => text.push(character),
-                None => return Piece { text, span: Span::new(start, end), stop: None },
+                None => return Token { text, span: Span::new(start, end), stop: None },
             }
         }
     }

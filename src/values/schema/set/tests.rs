@@ -4,17 +4,17 @@ use super::*;
 use crate::diagnostic::source::Sources;
 use crate::yaml::Mapping;
 
-fn set(base: &str, text: &str, reading: &Reading) -> Result<String, Diagnostics> {
+fn set(base: &str, text: &str, syntax: &ValueSyntax) -> Result<String, Diagnostics> {
     let base: Node = serde_json::from_str(base).expect("a tree");
     let mut tree = base.as_mapping().expect("a mapping").clone();
     let source = Sources::new().add("--set[0]", text);
-    apply(&mut tree, text, source, reading)?;
+    apply(&mut tree, text, source, syntax)?;
     Ok(serde_json::to_string(&tree).expect("JSON"))
 }
 
-fn check(rows: &[(&str, &str, Option<&str>)], reading: &Reading) {
+fn check(rows: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax) {
     for (base, text, want) in rows {
-        let got = set(base, text, reading);
+        let got = set(base, text, syntax);
         assert_eq!(got.as_deref().ok(), *want, "{text}: {got:?}");
     }
 }
@@ -55,7 +55,7 @@ fn scalars() {
             (r#"{"a":1,"b":2}"#, "a=3", Some(r#"{"a":3,"b":2}"#)),
             (r#"{"a":{"b":1}}"#, "a=3", Some(r#"{"a":3}"#)),
         ],
-        &Reading::Typed,
+        &ValueSyntax::Typed,
     );
 }
 
@@ -76,7 +76,7 @@ fn escapes() {
             ("{}", r"a=\{b}", Some(r#"{"a":"{b}"}"#)),
             ("{}", r"a={b\,c,d\}}", Some(r#"{"a":["b,c","d}"]}"#)),
         ],
-        &Reading::Typed,
+        &ValueSyntax::Typed,
     );
 }
 
@@ -117,12 +117,12 @@ fn paths() {
             (r#"{"a":null}"#, "a.b=1", Some(r#"{"a":{"b":1}}"#)),
             (r#"{"a":null}"#, "a[0]=1", Some(r#"{"a":[1]}"#)),
         ],
-        &Reading::Typed,
+        &ValueSyntax::Typed,
     );
 }
 
 #[test]
-fn refused() {
+fn invalid_expressions_are_rejected() {
     let deep = format!("{}a=1", "a.".repeat(31));
     let deep_list = format!("a{}=1", "[0]".repeat(31));
     check(
@@ -153,25 +153,25 @@ fn refused() {
             (r#"{"a":1}"#, "a[0]=1", None),
             (r#"{"a":[1]}"#, "a.b=1", None),
             (r#"{"a":{"b":1}}"#, "a[0]=1", None),
-            // Helm drops these without a word.
+            // Helm silently drops these.
             ("{}", "=1", None),
             ("{}", ".a=1", None),
             ("{}", "[0]=1", None),
             ("{}", "a.", None),
             ("{}", "a[0]", None),
         ],
-        &Reading::Typed,
+        &ValueSyntax::Typed,
     );
 }
 
 #[test]
 fn thirty_levels_are_accepted() {
     let text = format!("{}a=1", "a.".repeat(30));
-    assert!(set("{}", &text, &Reading::Typed).is_ok());
+    assert!(set("{}", &text, &ValueSyntax::Typed).is_ok());
 }
 
 #[test]
-fn texts() {
+fn strings() {
     check(
         &[
             ("{}", "a=1234567890", Some(r#"{"a":"1234567890"}"#)),
@@ -179,7 +179,7 @@ fn texts() {
             ("{}", "a={1,2}", Some(r#"{"a":["1","2"]}"#)),
             (r#"{"a":{"b":"x","c":"y"}}"#, "a.b=1,a.d=3", Some(r#"{"a":{"b":"1","c":"y","d":"3"}}"#)),
         ],
-        &Reading::Text,
+        &ValueSyntax::Text,
     );
 }
 
@@ -203,7 +203,7 @@ fn json() {
             ("{}", r#"{"a":1"#, None),
             ("{}", r#"{"a":1},b=2"#, None),
         ],
-        &Reading::Json,
+        &ValueSyntax::Json,
     );
 }
 
@@ -216,19 +216,19 @@ fn files() {
             ("{}", "a.b[0]=p2,c={p1,p2}", Some(r#"{"a":{"b":["two"]},"c":["one\n","two"]}"#)),
             ("{}", "a=p3", None),
         ],
-        &Reading::File(&contents),
+        &ValueSyntax::File(&contents),
     );
     assert_eq!(file_paths(r"a=p1,b={p2,p\,3}").expect("paths"), ["p1", "p2", "p,3"]);
     assert!(file_paths("a").is_err());
 }
 
 #[test]
-fn every_leaf_knows_its_bytes() {
+fn every_leaf_has_its_source_span() {
     let text = r"a.b\.c[0]=x\,y,d={1,2}";
     let mut sources = Sources::new();
     let source = sources.add("--set[0]", text);
     let mut tree = Mapping::new();
-    apply(&mut tree, text, source, &Reading::Typed).expect("a tree");
+    apply(&mut tree, text, source, &ValueSyntax::Typed).expect("a tree");
     let slice = |node: &Node| node.location.and_then(|location| sources.slice(location)).map(str::to_owned);
     let inner = tree.get("a").and_then(|entry| entry.value.as_mapping()?.get("b.c")).expect("b.c");
     assert_eq!(inner.key_location.and_then(|location| sources.slice(location)), Some(r"b\.c"));
@@ -242,8 +242,8 @@ proptest! {
     #[test]
     fn no_expression_panics(text in r#"([ab.=\[\]{},"\\019 -]|\PC){0,40}"#, base in 0..3_usize) {
         let base = [r#"{"a":[{"b":1}]}"#, r#"{"a":{"b":[0]}}"#, r#"{"a":1}"#][base];
-        for reading in [Reading::Typed, Reading::Text, Reading::Json, Reading::File(&[])] {
-            let _ = set(base, &text, &reading);
+        for syntax in [ValueSyntax::Typed, ValueSyntax::Text, ValueSyntax::Json, ValueSyntax::File(&[])] {
+            let _ = set(base, &text, &syntax);
         }
         let _ = file_paths(&text);
     }

@@ -1,36 +1,36 @@
-//! What stands behind the `=`.
+//! Parses the value after the `=` of an assignment.
 
 use serde_json::Deserializer;
 
-use super::{Parser, scan::Piece};
+use super::{Parser, scan::Token};
 use crate::diagnostic::source::{Location, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::yaml::{Node, Value};
 
-/// How values are understood.
+/// How the values of an expression are parsed, which depends on the option.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Reading<'a> {
-    /// `--set`: booleans, null and whole numbers are told apart from text.
+pub(crate) enum ValueSyntax<'a> {
+    /// `--set`: booleans, null and integers are inferred, and everything else is a string.
     Typed,
-    /// `--set-string`: everything is text.
+    /// `--set-string`: every value is a string.
     Text,
     /// `--set-json`: JSON.
     Json,
-    /// `--set-file`: the name of a file, whose content is given here.
+    /// `--set-file`: each value is a file path, which is looked up in these (path, content) pairs.
     File(&'a [(String, String)]),
 }
 
 impl Parser<'_> {
-    /// Reads a value and the comma behind it.
+    /// Parses a value and consumes the comma after it.
     pub(super) fn value(&mut self) -> Result<Node, Diagnostics> {
-        if matches!(self.reading, Reading::Json) {
+        if matches!(self.syntax, ValueSyntax::Json) {
             return self.json();
         }
         if self.scanner.rest().starts_with('{') {
             return self.list();
         }
-        let piece = self.scanner.until(&[',']);
-        self.scalar(&piece)
+        let token = self.scanner.until(&[',']);
+        self.scalar(&token)
     }
 
     fn list(&mut self) -> Result<Node, Diagnostics> {
@@ -38,41 +38,41 @@ impl Parser<'_> {
         self.scanner.skip(1);
         let mut items = Vec::new();
         loop {
-            let piece = self.scanner.until(&[',', '}']);
+            let token = self.scanner.until(&[',', '}']);
             let span = Span::new(start, self.scanner.offset());
-            if piece.stop.is_none() {
+            if token.stop.is_none() {
                 return self.error(span, "a list has no closing `}`", "write `key={a,b}`");
             }
-            items.push(self.scalar(&piece)?);
-            if piece.stop == Some('}') {
-                self.scanner.take(',');
+            items.push(self.scalar(&token)?);
+            if token.stop == Some('}') {
+                self.scanner.consume(',');
                 return Ok(Node { value: Value::Sequence(items), location: self.locate(span) });
             }
         }
     }
 
-    fn scalar(&self, piece: &Piece) -> Result<Node, Diagnostics> {
-        let value = match self.reading {
-            Reading::Typed => typed(&piece.text),
-            Reading::Text | Reading::Json => Value::from(piece.text.as_str()),
-            Reading::File(contents) => self.content(contents, piece)?,
+    fn scalar(&self, token: &Token) -> Result<Node, Diagnostics> {
+        let value = match self.syntax {
+            ValueSyntax::Typed => infer_type(&token.text),
+            ValueSyntax::Text | ValueSyntax::Json => Value::from(token.text.as_str()),
+            ValueSyntax::File(contents) => self.content(contents, token)?,
         };
-        Ok(Node { value, location: self.locate(piece.span) })
+        Ok(Node { value, location: self.locate(token.span) })
     }
 
-    fn content(&self, contents: &[(String, String)], piece: &Piece) -> Result<Value, Diagnostics> {
-        let content = contents.iter().find(|(path, _)| *path == piece.text);
+    fn content(&self, contents: &[(String, String)], token: &Token) -> Result<Value, Diagnostics> {
+        let content = contents.iter().find(|(path, _)| *path == token.text);
         content.map(|(_, content)| Value::from(content.as_str())).ok_or_else(|| {
             Diagnostic::error(code::UNREADABLE_FILE, "the file of a `--set-file` was not read")
-                .at(self.locate(piece.span))
+                .at(self.locate(token.span))
                 .help("give the name of a file that exists and that `rmq` may read")
                 .into()
         })
     }
 
-    /// Reads one JSON value; nothing before the comma is `null`.
+    /// Parses one JSON value. An empty value is `null`.
     fn json(&mut self) -> Result<Node, Diagnostics> {
-        if self.skip_blanks_and_comma() {
+        if self.skip_whitespace_and_comma() {
             let location = self.locate(Span::new(self.scanner.offset(), self.scanner.offset()));
             return Ok(Node { value: Value::Null, location });
         }
@@ -83,21 +83,21 @@ impl Parser<'_> {
             return self.error(Span::new(start, start + self.scanner.rest().len()), "the value is not JSON", help);
         };
         self.scanner.skip(values.byte_offset());
-        stamp(&mut node, self.locate(Span::new(start, self.scanner.offset())));
-        self.skip_blanks_and_comma();
+        set_locations(&mut node, self.locate(Span::new(start, self.scanner.offset())));
+        self.skip_whitespace_and_comma();
         Ok(node)
     }
 
-    /// Returns true when there is no value: a comma or the end came first.
-    fn skip_blanks_and_comma(&mut self) -> bool {
+    /// Skips whitespace and one comma. Returns true if it reached a comma or the end of the expression.
+    fn skip_whitespace_and_comma(&mut self) -> bool {
         let rest = self.scanner.rest();
         self.scanner.skip(rest.len() - rest.trim_start().len());
-        self.scanner.is_at_end() || self.scanner.take(',')
+        self.scanner.is_at_end() || self.scanner.consume(',')
     }
 }
 
-/// Helm's guess: no fractions, and a number that begins with a zero stays text.
-fn typed(text: &str) -> Value {
+/// Infers the type as Helm does: fractions, and numbers with a leading zero, remain strings.
+fn infer_type(text: &str) -> Value {
     match text {
         _ if text.eq_ignore_ascii_case("true") => Value::Bool(true),
         _ if text.eq_ignore_ascii_case("false") => Value::Bool(false),
@@ -108,15 +108,15 @@ fn typed(text: &str) -> Value {
     }
 }
 
-/// Gives every part of a tree the same place.
-pub(super) fn stamp(node: &mut Node, location: Option<Location>) {
+/// Sets the location of every node and key in a tree.
+pub(super) fn set_locations(node: &mut Node, location: Option<Location>) {
     node.location = location;
     match &mut node.value {
-        Value::Sequence(items) => items.iter_mut().for_each(|item| stamp(item, location)),
+        Value::Sequence(items) => items.iter_mut().for_each(|item| set_locations(item, location)),
         Value::Mapping(mapping) => {
             for entry in mapping {
                 entry.key_location = location;
-                stamp(&mut entry.value, location);
+                set_locations(&mut entry.value, location);
             }
         }
         _ => {}

@@ -1,6 +1,6 @@
-//! Holds the merged tree against the field table and reports everything that does not fit.
+//! Validates the merged tree against the field table.
 
-mod character;
+mod lookalike;
 
 mod scalar;
 mod unknown;
@@ -9,59 +9,59 @@ mod wrong_type;
 use super::field::{Field, Fields, Kind, each, find};
 use super::format::Format;
 use super::path::{item, join};
-use super::quoted::meant;
+use super::quoted::coerce;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::k8s::schema::{Fragment, check_fragment};
-use crate::yaml::slip::is_odd;
+use crate::yaml::typo::is_lookalike;
 use crate::yaml::{Entry, Node, Value};
 
-/// Returns every problem of the tree, in the order of the sources; of more than a thousand, the first that were met.
+/// Returns the problems of the tree in source order. Only the first 1,000 that are encountered are reported.
 ///
 /// # Diagnostics
 ///
-/// `UNKNOWN_KEY`, `WRONG_TYPE`, `OUT_OF_RANGE`, `INVALID_VALUE`, and those of the typed check of Kubernetes fragments.
+/// `UNKNOWN_KEY`, `WRONG_TYPE`, `OUT_OF_RANGE`, `INVALID_VALUE`, and the schema errors of embedded Kubernetes types.
 pub(crate) fn validate(root: Fields, tree: &Node, sources: &Sources) -> Diagnostics {
-    if let Some(found) = unknown::of_another_chart(root, tree) {
-        return found.into();
+    if let Some(diagnostic) = unknown::other_chart_diagnostic(root, tree) {
+        return diagnostic.into();
     }
-    let mut check = Check { root, sources, found: Diagnostics::new(), left: FINDING_LIMIT };
-    check.section(root, tree, "");
-    check.found.sort();
-    check.found
+    let mut validator = Validator { root, sources, diagnostics: Diagnostics::new(), remaining: MAX_DIAGNOSTICS };
+    validator.section(root, tree, "");
+    validator.diagnostics.sort();
+    validator.diagnostics
 }
 
-/// Nobody reads more findings, and a hostile file could cause millions.
-const FINDING_LIMIT: usize = 1000;
+/// More diagnostics would not help the user, and a malicious file could cause millions.
+const MAX_DIAGNOSTICS: usize = 1000;
 
-struct Check<'a> {
+struct Validator<'a> {
     root: Fields,
     sources: &'a Sources,
-    found: Diagnostics,
-    /// How many findings are still taken.
-    left: usize,
+    diagnostics: Diagnostics,
+    /// How many more diagnostics may be reported.
+    remaining: usize,
 }
 
-/// A value with its field and its path.
+/// The value of a field, with its path.
 #[derive(Clone, Copy)]
-struct Spot<'a> {
+struct FieldValue<'a> {
     node: &'a Node,
     path: &'a str,
     is_secret: bool,
 }
 
-impl Spot<'_> {
-    /// Points a finding at the value.
-    fn at(self, found: Diagnostic) -> Diagnostic {
-        found.at(self.node.location).path(self.path)
+impl FieldValue<'_> {
+    /// Attaches the value's location and path to a diagnostic.
+    fn locate(self, diagnostic: Diagnostic) -> Diagnostic {
+        diagnostic.at(self.node.location).path(self.path)
     }
 }
 
-impl Check<'_> {
+impl Validator<'_> {
     fn report(&mut self, diagnostic: Diagnostic) {
-        if self.left > 0 {
-            self.left -= 1;
-            self.found.push(diagnostic);
+        if self.remaining > 0 {
+            self.remaining -= 1;
+            self.diagnostics.push(diagnostic);
         }
     }
 
@@ -77,101 +77,105 @@ impl Check<'_> {
     }
 
     fn unknown(&mut self, fields: Fields, entry: &Entry, path: &str) {
-        let found = unknown::diagnostic(self.root, fields, entry, path);
-        self.refuse(&entry.key, found, |key| {
+        let diagnostic = unknown::diagnostic(self.root, fields, entry, path);
+        self.report_invalid(&entry.key, diagnostic, |key| {
             let key = key.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
-            entry.key.starts_with(is_odd) || find(fields, key).is_some()
+            entry.key.starts_with(is_lookalike) || find(fields, key).is_some()
         });
     }
 
     fn required(&mut self, fields: Fields, node: &Node, path: &str) {
-        let is_missing = |field: &&Field| node.get(field.name).is_none_or(|given| given.value == Value::Null);
+        let is_missing = |field: &&Field| node.get(field.name).is_none_or(|value| value.value == Value::Null);
         for field in each(fields).filter(|field| field.kind.is_required()).filter(is_missing) {
-            let found = Diagnostic::error(code::INVALID_VALUE, say!("`{}` has no `{}`", path, field.name));
+            let diagnostic = Diagnostic::error(code::INVALID_VALUE, say!("`{}` has no `{}`", path, field.name));
             let help = say!("add `{}` to this item", field.name);
-            self.report(found.at(node.location).path(join(path, field.name)).help(help));
+            self.report(diagnostic.at(node.location).path(join(path, field.name)).help(help));
         }
     }
 
     fn field(&mut self, field: &Field, entry: &Entry, parent: &str) {
         let path = join(parent, &entry.key);
-        let spot = Spot { node: &entry.value, path: &path, is_secret: field.secret };
+        let target = FieldValue { node: &entry.value, path: &path, is_secret: field.secret };
         match &field.kind {
-            _ if spot.node.value == Value::Null => {}
-            kind if !kind.fits(&spot.node.value) => self.wrong_type(spot, kind),
-            Kind::Section(fields) => self.section(fields, spot.node, spot.path),
+            _ if target.node.value == Value::Null => {}
+            kind if !kind.matches_type(&target.node.value) => self.wrong_type(target, kind),
+            Kind::Section(fields) => self.section(fields, target.node, target.path),
             Kind::Switch(_) | Kind::Tree | Kind::Any => {}
-            Kind::Number { min, max, .. } => self.number(spot, *min, *max),
-            Kind::Text { default, format } => self.text(spot, format, *default),
-            Kind::Amount { format, .. } => self.amount(spot, format),
-            Kind::Choice { words, .. } => self.choice(spot, words),
-            Kind::Texts(format) => self.items(spot, |check, spot| check.item_text(spot, format)),
-            Kind::TextMap { key, value } => self.entries(spot, key, |check, spot| check.map_text(spot, value)),
-            Kind::Amounts { key, value, .. } => self.entries(spot, key, |check, spot| check.map_amount(spot, value)),
-            Kind::Settings(key) => self.entries(spot, key, Self::setting),
-            Kind::Rows(fields) => self.items(spot, |check, spot| check.row(fields, spot)),
-            Kind::Table { key, fields } => self.entries(spot, key, |check, spot| check.row(fields, spot)),
-            Kind::Object(fragment) => self.fragment(spot, *fragment),
-            Kind::Objects(fragment) => self.fragments(spot, *fragment),
+            Kind::Number { min, max, .. } => self.number(target, *min, *max),
+            Kind::Text { default, format } => self.text(target, format, *default),
+            Kind::Amount { format, .. } => self.amount(target, format),
+            Kind::Choice { words, .. } => self.choice(target, words),
+            Kind::Texts(format) => self.items(target, |validator, target| validator.item_text(target, format)),
+            Kind::TextMap { key, value } => {
+                self.entries(target, key, |validator, target| validator.map_text(target, value))
+            }
+            Kind::Amounts { key, value, .. } => {
+                self.entries(target, key, |validator, target| validator.map_amount(target, value))
+            }
+            Kind::Settings(key) => self.entries(target, key, Self::setting),
+            Kind::Rows(fields) => self.items(target, |validator, target| validator.row(fields, target)),
+            Kind::Table { key, fields } => self.entries(target, key, |validator, target| validator.row(fields, target)),
+            Kind::Object(fragment) => self.fragment(target, *fragment),
+            Kind::Objects(fragment) => self.fragments(target, *fragment),
         }
     }
 
-    fn wrong_type(&mut self, spot: Spot, kind: &Kind) {
-        let found = wrong_type::diagnostic(self.sources, spot, kind);
-        let Some(text) = spot.node.as_str() else { return self.report(found) };
-        self.refuse(text, found, |text| {
+    fn wrong_type(&mut self, target: FieldValue, kind: &Kind) {
+        let diagnostic = wrong_type::diagnostic(self.sources, target, kind);
+        let Some(text) = target.node.as_str() else { return self.report(diagnostic) };
+        self.report_invalid(text, diagnostic, |text| {
             let is_collection = !matches!(kind, Kind::Number { .. } | Kind::Switch(_));
-            is_collection || meant(kind, &text.into()).is_some()
+            is_collection || coerce(kind, &text.into()).is_some()
         });
     }
 
-    fn entries(&mut self, spot: Spot, key: &Format, check: impl Fn(&mut Self, Spot)) {
-        for entry in spot.node.as_mapping().into_iter().flatten() {
-            let path = join(spot.path, &entry.key);
-            self.key(key, entry, spot.path);
+    fn entries(&mut self, target: FieldValue, key: &Format, visit: impl Fn(&mut Self, FieldValue)) {
+        for entry in target.node.as_mapping().into_iter().flatten() {
+            let path = join(target.path, &entry.key);
+            self.key(key, entry, target.path);
             if entry.value.value != Value::Null {
-                let is_secret = spot.is_secret || crate::diagnostic::redact::is_name(&entry.key);
-                check(self, Spot { node: &entry.value, path: &path, is_secret });
+                let is_secret = target.is_secret || crate::diagnostic::redact::is_name(&entry.key);
+                visit(self, FieldValue { node: &entry.value, path: &path, is_secret });
             }
         }
     }
 
-    fn row(&mut self, fields: Fields, spot: Spot) {
-        match spot.node.value {
-            Value::Mapping(_) => self.section(fields, spot.node, spot.path),
-            _ => self.wrong_type(spot, &Kind::Section(fields)),
+    fn row(&mut self, fields: Fields, target: FieldValue) {
+        match target.node.value {
+            Value::Mapping(_) => self.section(fields, target.node, target.path),
+            _ => self.wrong_type(target, &Kind::Section(fields)),
         }
     }
 
-    fn fragments(&mut self, spot: Spot, fragment: Fragment) {
-        self.items(spot, |check, spot| {
-            if spot.node.as_mapping().is_none() {
-                check.wrong_type(spot, &Kind::Object(fragment));
+    fn fragments(&mut self, target: FieldValue, fragment: Fragment) {
+        self.items(target, |validator, target| {
+            if target.node.as_mapping().is_none() {
+                validator.wrong_type(target, &Kind::Object(fragment));
             }
         });
-        let items = spot.node.as_sequence().unwrap_or_default();
+        let items = target.node.as_sequence().unwrap_or_default();
         if items.iter().all(|item| item.as_mapping().is_some()) {
-            self.fragment(spot, fragment);
+            self.fragment(target, fragment);
         }
     }
 
-    fn fragment(&mut self, spot: Spot, fragment: Fragment) {
-        for mut found in check_fragment(spot.node, fragment, spot.path).iter().cloned() {
-            found.help.get_or_insert_with(|| "write it as the Kubernetes API describes this field".to_owned());
-            self.found.push(found);
+    fn fragment(&mut self, target: FieldValue, fragment: Fragment) {
+        for mut diagnostic in check_fragment(target.node, fragment, target.path).iter().cloned() {
+            diagnostic.help.get_or_insert_with(|| "write it as the Kubernetes API describes this field".to_owned());
+            self.diagnostics.push(diagnostic);
         }
     }
 
-    /// Visits the items of a list; of several empty ones only the first is reported.
-    fn items(&mut self, spot: Spot, check: impl Fn(&mut Self, Spot)) {
-        let mut null_was_seen = false;
-        for (index, node) in spot.node.as_sequence().unwrap_or_default().iter().enumerate() {
+    /// Validates the items of a list. Only the first null item is reported.
+    fn items(&mut self, target: FieldValue, visit: impl Fn(&mut Self, FieldValue)) {
+        let mut has_seen_null = false;
+        for (index, node) in target.node.as_sequence().unwrap_or_default().iter().enumerate() {
             let is_null = node.value == Value::Null;
-            if is_null && null_was_seen {
+            if is_null && has_seen_null {
                 continue;
             }
-            null_was_seen |= is_null;
-            check(self, Spot { node, path: &item(spot.path, index), is_secret: spot.is_secret });
+            has_seen_null |= is_null;
+            visit(self, FieldValue { node, path: &item(target.path, index), is_secret: target.is_secret });
         }
     }
 }

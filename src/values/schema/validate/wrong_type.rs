@@ -1,17 +1,17 @@
-//! A value of another type than its field, and how to write it instead.
+//! Reports values of the wrong type, with help on how to write them.
 
-use super::Spot;
-use super::scalar::begun;
+use super::FieldValue;
+use super::scalar::suggest_default;
 use crate::diagnostic::source::{Location, Sources};
 use crate::diagnostic::{Diagnostic, Sentence, code, say};
 use crate::values::schema::Kind;
+use crate::values::schema::display::{clip, either};
 use crate::values::schema::format::Format;
-use crate::values::schema::shown::{clip, either};
-use crate::yaml::{Node, Value, slip};
+use crate::yaml::{Node, Value, typo};
 
 impl Kind {
-    /// Returns true when a value has the type of the field; its form and range are another question.
-    pub(super) fn fits(&self, value: &Value) -> bool {
+    /// Returns true if the value has the field's type. Format and range are checked separately.
+    pub(super) fn matches_type(&self, value: &Value) -> bool {
         match self {
             Self::Any => true,
             Self::Switch(_) => matches!(value, Value::Bool(_)),
@@ -26,56 +26,56 @@ impl Kind {
     }
 }
 
-/// Returns the finding.
-pub(super) fn diagnostic(sources: &Sources, spot: Spot, kind: &Kind) -> Diagnostic {
-    let found = spot.node.value.type_name();
-    let message = say!("`{}` is {}, but {} is expected", spot.path, found, kind.expected());
-    spot.at(Diagnostic::error(code::WRONG_TYPE, message)).help(help(sources, spot, kind))
+/// Returns the diagnostic for a value of the wrong type.
+pub(super) fn diagnostic(sources: &Sources, target: FieldValue, kind: &Kind) -> Diagnostic {
+    let actual = target.node.value.type_name();
+    let message = say!("`{}` is {}, but {} is expected", target.path, actual, kind.expected());
+    target.locate(Diagnostic::error(code::WRONG_TYPE, message)).help(help(sources, target, kind))
 }
 
-fn help(sources: &Sources, spot: Spot, kind: &Kind) -> Sentence {
-    match (&spot.node.value, kind) {
+fn help(sources: &Sources, target: FieldValue, kind: &Kind) -> Sentence {
+    match (&target.node.value, kind) {
         (Value::Null, _) => "give every item of the list a value, from `[0]` on".into(),
-        (Value::String(text), Kind::Number { .. }) if !spot.is_secret => match number_in(text) {
+        (Value::String(text), Kind::Number { .. }) if !target.is_secret => match extract_number(text) {
             Some(number) => say!("write `{}`", number),
-            None => general(kind).into(),
+            None => general_help(kind).into(),
         },
         (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => "write one text".into(),
         (_, Kind::Choice { words, .. }) => say!("write {}", either(words)),
-        (_, Kind::Text { default, format }) => text(sources, spot, *default, format),
-        // A colon belongs in items such as `HOST:PORT`: what is missing is the list.
-        (Value::String(text), Kind::Texts(_)) if !text.starts_with('-') => general(kind).into(),
-        (Value::String(text), kind) => slip::advice(text).unwrap_or_else(|| general(kind)).into(),
-        (_, kind) => general(kind).into(),
+        (_, Kind::Text { default, format }) => string_help(sources, target, *default, format),
+        // Items such as `HOST:PORT` contain a colon, so suggest a list rather than a space after the colon.
+        (Value::String(text), Kind::Texts(_)) if !text.starts_with('-') => general_help(kind).into(),
+        (Value::String(text), kind) => typo::missing_space_help(text).unwrap_or_else(|| general_help(kind)).into(),
+        (_, kind) => general_help(kind).into(),
     }
 }
 
-/// Returns the only number in a text, such as one with a comma or a comment right behind it.
-fn number_in(text: &str) -> Option<u64> {
-    text.trim_matches(|letter: char| !letter.is_ascii_digit()).parse().ok()
+/// Extracts the only number in a string, such as `2,` or `2#two`.
+fn extract_number(text: &str) -> Option<u64> {
+    text.trim_matches(|ch: char| !ch.is_ascii_digit()).parse().ok()
 }
 
-/// Returns how to write a number or boolean as a text, if the field takes that text at all.
-fn text(sources: &Sources, spot: Spot, default: Option<&str>, format: &Format) -> Sentence {
-    let key = spot.path.rsplit_once('.').map_or(spot.path, |(_, key)| key);
-    let written = spelling(sources, spot.node);
-    match spot.node.location.and_then(|location| option(sources, location)) {
-        _ if spot.is_secret => "put it in quotes".into(),
-        _ if !format.accepts(&written) => {
-            default.and_then(|default| begun(default, &written)).map_or_else(|| format.help.into(), Sentence::from)
-        }
+/// Returns help for a number or boolean in a string field. Quoting is suggested only if the result would be valid.
+fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, format: &Format) -> Sentence {
+    let key = target.path.rsplit_once('.').map_or(target.path, |(_, key)| key);
+    let literal = source_text(sources, target.node);
+    match target.node.location.and_then(|location| source_option(sources, location)) {
+        _ if target.is_secret => "put it in quotes".into(),
+        _ if !format.accepts(&literal) => default
+            .and_then(|default| suggest_default(default, &literal))
+            .map_or_else(|| format.help.into(), Sentence::from),
         Some("--set") => "use `--set-string` instead of `--set`".into(),
-        _ => say!("put it in quotes: `{}: \"{}\"`", key, written),
+        _ => say!("put it in quotes: `{}: \"{}\"`", key, literal),
     }
 }
 
-/// The option that a value came with, if it did not come from a file.
-fn option(sources: &Sources, location: Location) -> Option<&str> {
+/// Returns the command-line option that supplied a value, or `None` if it came from a file.
+fn source_option(sources: &Sources, location: Location) -> Option<&str> {
     let name = &sources.get(location.source)?.name;
     name.starts_with("--").then(|| name.split_once('[').map_or(name.as_str(), |(option, _)| option))
 }
 
-fn general(kind: &Kind) -> &'static str {
+fn general_help(kind: &Kind) -> &'static str {
     match kind {
         Kind::Switch(_) => "write `true` or `false`",
         Kind::Number { .. } => "write a whole number",
@@ -87,8 +87,8 @@ fn general(kind: &Kind) -> &'static str {
     }
 }
 
-/// The scalar as the user wrote it, since `4.90` is the number 4.9.
-fn spelling(sources: &Sources, node: &Node) -> String {
-    let written = node.location.and_then(|location| sources.slice(location));
-    written.filter(|text| !text.contains(['"', '\\'])).map_or_else(|| "VALUE".to_owned(), clip)
+/// Returns the scalar's source text, which parsing may lose: `4.90` is the number 4.9.
+fn source_text(sources: &Sources, node: &Node) -> String {
+    let literal = node.location.and_then(|location| sources.slice(location));
+    literal.filter(|text| !text.contains(['"', '\\'])).map_or_else(|| "VALUE".to_owned(), clip)
 }

@@ -1,31 +1,31 @@
-//! How values of the user appear in messages.
+//! Formats user-supplied values for use in messages.
 
 use crate::diagnostic::redact::{Text, hide};
 use crate::diagnostic::{Sentence, say};
-use crate::yaml::slip::is_invisible;
+use crate::yaml::typo::is_invisible;
 
-/// The longest piece of a value that a message repeats, in characters.
-const LIMIT: usize = 60;
+/// The maximum number of characters of a value that a message includes.
+const MAX_CHARS: usize = 60;
 
-/// Returns the text without its secrets and with what cannot be seen escaped, cut to a length that a message can hold.
+/// Prepares a string for a message: masks secrets, escapes invisible characters, and truncates it.
 pub(crate) fn clip(text: &str) -> String {
     let text = hide(text, Text::Value);
-    let mut shown: String = text.chars().take(LIMIT).flat_map(visible).collect();
-    if text.chars().nth(LIMIT).is_some() {
-        shown.push('…');
+    let mut excerpt: String = text.chars().take(MAX_CHARS).flat_map(escape_invisible).collect();
+    if text.chars().nth(MAX_CHARS).is_some() {
+        excerpt.push('…');
     }
-    shown
+    excerpt
 }
 
-fn visible(character: char) -> Vec<char> {
-    let ends_line = matches!(character, '\u{2028}' | '\u{2029}');
-    if character.is_control() || ends_line || is_invisible(character) {
+fn escape_invisible(character: char) -> Vec<char> {
+    let is_line_break = matches!(character, '\u{2028}' | '\u{2029}');
+    if character.is_control() || is_line_break || is_invisible(character) {
         return character.escape_unicode().collect();
     }
     vec![character]
 }
 
-/// Returns names in backticks, with commas and a final word between them: "`a`, `b` or `c`".
+/// Formats names as a list of alternatives: "`a`, `b` or `c`".
 pub(crate) fn either(names: &[impl AsRef<str>]) -> Sentence {
     let quoted = |name: &dyn AsRef<str>| Sentence::from(quote(name.as_ref()));
     match names {
@@ -38,7 +38,7 @@ pub(crate) fn either(names: &[impl AsRef<str>]) -> Sentence {
     }
 }
 
-/// Returns a value in backticks; an empty one is shown as two quotes.
+/// Wraps a value in backticks. The empty string is shown as `""`.
 pub(crate) fn quote(text: &str) -> String {
     match text {
         "" => "`\"\"`".to_owned(),
@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_are_cut_and_made_visible() {
+    fn values_are_truncated_and_escaped() {
         assert_eq!(clip("a\nb\u{202e}"), "a\\u{a}b\\u{202e}");
         assert_eq!(clip("\u{2028}a: 1"), "\\u{2028}a: 1", "behind a comment");
         assert_eq!(clip(&"字".repeat(70)).chars().count(), 61);

@@ -1,10 +1,10 @@
-//! What people and their editors really type.
+//! Tests common typos and quirks in hand-written values.
 
 use super::validate::{check, findings, loaded};
 
 #[test]
 fn an_empty_section_has_its_defaults() {
-    let whole = loaded("").values;
+    let defaults = loaded("").values;
     for text in [
         "broker:\n  # groups: 2\n",
         "broker:\nnamesrv:\ncontroller:\nexternal:\nnodes:\nimage:\n",
@@ -16,12 +16,12 @@ fn an_empty_section_has_its_defaults() {
         "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  # broker:\n",
         "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nspec:\n  broker:\n",
     ] {
-        assert_eq!(loaded(text).values, whole, "{text}");
+        assert_eq!(loaded(text).values, defaults, "{text}");
     }
 }
 
 #[test]
-fn a_null_takes_amounts_out() {
+fn null_removes_default_quantities() {
     for text in [
         "broker: {resources: {limits: null}}",
         "--set broker.resources.limits=null",
@@ -33,7 +33,7 @@ fn a_null_takes_amounts_out() {
 }
 
 #[test]
-fn quotes_around_numbers_and_booleans_are_no_matter() {
+fn quoted_numbers_and_booleans_are_accepted() {
     for text in [
         "namesrv: {port: \"9877\"}\nconsole: {enabled: 'no'}",
         "namesrv: {port: !!str 9877}\nconsole: {enabled: 'False'}",
@@ -54,22 +54,22 @@ fn quotes_around_numbers_and_booleans_are_no_matter() {
 }
 
 #[test]
-fn so_it_is_in_what_kubernetes_defines() {
+fn quoted_scalars_are_accepted_in_kubernetes_types() {
     let text = "broker:
   probes: {startup: {periodSeconds: '7', exec: {command: ['true', '1']}}}
   tolerations: [{operator: Exists, tolerationSeconds: '300', value: '1'}]
   sidecars: [{name: a, image: b, tty: 'yes', ports: [{containerPort: '80'}], env: [{name: A, value: '1'}]}]
 ";
-    let plain = text
+    let unquoted = text
         .replace("'7'", "7")
         .replace("'300'", "300")
         .replace("'yes'", "true")
         .replace("containerPort: '80'", "containerPort: 80");
-    assert_eq!(loaded(text).values, loaded(&plain).values);
+    assert_eq!(loaded(text).values, loaded(&unquoted).values);
 }
 
 #[test]
-fn octal_numbers_are_pointed_at() {
+fn octal_numbers_are_reported() {
     assert_eq!(loaded("broker: {groups: 010}").values.broker.groups, 8);
     check(&[
         (
@@ -85,7 +85,7 @@ fn octal_numbers_are_pointed_at() {
 }
 
 #[test]
-fn a_text_that_its_field_refuses_is_not_put_in_quotes() {
+fn quoting_is_not_suggested_for_an_invalid_string() {
     check(&[
         ("version: 5.5", "RMQ011 1:10 `version` is a number, but a string is expected | write `5.5.0`"),
         (
@@ -105,7 +105,7 @@ fn a_text_that_its_field_refuses_is_not_put_in_quotes() {
 }
 
 #[test]
-fn a_second_option_in_one_item_is_seen() {
+fn two_jvm_options_in_one_item_are_reported() {
     check(&[
         (
             "broker: {jvm: {options: ['-Xss1m -XX:+UseG1GC']}}",
@@ -125,7 +125,7 @@ const SPACE: &str = "stands in the place of a space | type an ordinary space ins
 const KEYBOARD: &str = "type it again with the keyboard switched to English";
 
 #[test]
-fn characters_that_look_like_others_are_named_with_their_place() {
+fn lookalike_characters_are_reported_with_their_location() {
     for (text, want) in [
         ("broker:\n  groups: 2\u{a0}", format!("RMQ011 2:12 an invisible character, U+00A0, {SPACE}")),
         ("broker:\n  groups:\u{a0}2", format!("RMQ011 2:10 an invisible character, U+00A0, {SPACE}")),
@@ -167,7 +167,7 @@ fn characters_that_look_like_others_are_named_with_their_place() {
 }
 
 #[test]
-fn blanks_that_are_missing_are_named() {
+fn missing_spaces_are_reported() {
     const DASH: &str = "begin each item with `- `, a dash and a space";
     for (text, want) in [
         ("image:\n  pullSecrets:\n  -a\n  -b", format!("RMQ001 3:3 no space stands behind this dash | {DASH}")),
@@ -184,7 +184,7 @@ fn blanks_that_are_missing_are_named() {
 }
 
 #[test]
-fn texts_may_hold_such_characters() {
+fn strings_may_contain_lookalike_characters() {
     for text in ["broker: {annotations: {a: '说明：“一，二”'}}", "broker:\n  annotations:\n    a: 一　二：三 - 四\n"]
     {
         check(&[(text, "")]);
@@ -197,18 +197,18 @@ fn texts_may_hold_such_characters() {
 }
 
 #[test]
-fn an_empty_key_over_an_earlier_file_says_what_it_takes_out() {
+fn an_empty_key_that_unsets_earlier_values_is_reported() {
     let mut sources = crate::diagnostic::source::Sources::new();
     let files = ["broker: {groups: 2}\nnamesrv: {port: 1}", "broker:\nnamesrv: null\nconsole:\n"];
     let inputs = files.map(|text| crate::values::Input::File(sources.add("values.yaml", text)));
     let report = crate::values::load(&sources, &inputs);
-    let said: Vec<&str> = report.diagnostics.iter().map(|found| found.message.as_str()).collect();
-    assert_eq!(said, ["`broker` is empty and takes out what was given before"]);
+    let messages: Vec<&str> = report.diagnostics.iter().map(|diagnostic| diagnostic.message.as_str()).collect();
+    assert_eq!(messages, ["`broker` is empty and takes out what was given before"]);
     assert_eq!(report.value.expect("values").values.broker.groups, 1);
 }
 
 #[test]
-fn lines_of_other_programs_are_named() {
+fn non_yaml_lines_are_reported() {
     const CONFLICT: &str = "Git left a conflict here | keep one of the two versions, and remove the lines with `<<<<<<<`, \
                             `=======` and `>>>>>>>`";
     const FENCE: &str = "this line is no YAML: it marks the ends of an example in a chat or on a page | remove the lines with three backticks";
@@ -227,7 +227,7 @@ fn lines_of_other_programs_are_named() {
 }
 
 #[test]
-fn what_was_meant_is_said() {
+fn help_suggests_the_intended_input() {
     for (text, want) in [
         ("broker.groups: 2", "write `broker:`, and `groups:` indented below it"),
         ("broker: {config.fileReservedTime: 48}", "write `config:`, and `fileReservedTime:` indented below it"),
@@ -235,7 +235,7 @@ fn what_was_meant_is_said() {
         ("broker: {groups: '2,'}", "write `2`"),
         ("mode: REPLICATED", "did you mean `replicated`?"),
     ] {
-        let found = findings(text);
-        assert!(found.len() == 1 && found[0].ends_with(&format!(" | {want}")), "{text}: {found:?}");
+        let diagnostics = findings(text);
+        assert!(diagnostics.len() == 1 && diagnostics[0].ends_with(&format!(" | {want}")), "{text}: {diagnostics:?}");
     }
 }

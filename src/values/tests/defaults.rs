@@ -1,12 +1,12 @@
-//! Defaults, and what takes them out.
+//! Tests how defaults are applied, overridden and removed.
 
 use crate::values::ROOT;
-use crate::values::schema::complete::section;
+use crate::values::schema::defaults::section;
 use crate::values::schema::path::walk;
 use crate::yaml::Node;
 
 #[test]
-fn defaults_give_way_and_null_takes_out() {
+fn values_override_defaults_and_null_removes_entries() {
     for (user, path, want) in [
         ("{}", "broker.replicas", "3"),
         (r#"{"broker": {"replicas": null}}"#, "broker.replicas", "3"),
@@ -36,7 +36,7 @@ fn defaults_give_way_and_null_takes_out() {
         (r#"{"broker": {"jvm": {"heap": 1073741824}}}"#, "broker.jvm.heap", r#""1073741824""#),
     ] {
         let user: Node = serde_json::from_str(user).expect("a tree");
-        let whole = section(ROOT, Some(&user));
-        assert_eq!(serde_json::to_string(walk(&whole, path).node).expect("JSON"), want, "{user:?} {path}");
+        let with_defaults = section(ROOT, Some(&user));
+        assert_eq!(serde_json::to_string(walk(&with_defaults, path).node).expect("JSON"), want, "{user:?} {path}");
     }
 }

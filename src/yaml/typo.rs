@@ -1,7 +1,7 @@
 //! Detects typos in YAML: look-alike characters such as `：`, invisible characters, and missing spaces.
 //!
-//! YAML treats them as ordinary text, so parsing fails later or not at all. **Invariant:** a suspected typo only explains
-//! another error and never causes one, because any of these characters is valid in a string.
+//! YAML treats them as ordinary text, so parsing fails later or not at all. **Invariant:** a suspected typo only
+//! explains another error and never causes one, because any of these characters is valid in a string.
 
 use super::error::{ParseError, character_at};
 use crate::diagnostic::source::{Location, Span};
@@ -41,22 +41,22 @@ pub(crate) fn is_invisible(ch: char) -> bool {
 }
 
 /// Returns the intended value: converts look-alikes to ASCII, and strips a comment, quotes and surrounding whitespace.
-pub(crate) fn corrected(text: &str) -> String {
-    let ascii: String =
-        text.chars().map(|ch| ascii_equivalent(ch).unwrap_or(ch)).filter(|ch| *ch != DELETE).collect();
+pub(crate) fn correct_typos(text: &str) -> String {
+    let ascii: String = text.chars().map(|ch| ascii_equivalent(ch).unwrap_or(ch)).filter(|ch| *ch != DELETE).collect();
     let value = ascii.split(" #").next().unwrap_or_default();
     value.trim().trim_matches(['"', '\'']).trim().to_owned()
 }
 
 /// Returns true for look-alike and invisible characters.
-pub(crate) fn is_odd(ch: char) -> bool {
+pub(crate) fn is_lookalike(ch: char) -> bool {
     ascii_equivalent(ch).is_some()
 }
 
 /// Rewrites a diagnostic to report the first look-alike or invisible character in its span, if there is one.
-pub(crate) fn named(diagnostic: &Diagnostic, text: &str) -> Option<Diagnostic> {
+pub(crate) fn as_lookalike_diagnostic(diagnostic: &Diagnostic, text: &str) -> Option<Diagnostic> {
     let Location { source, span } = diagnostic.location?;
-    let ParseError { range, message, help, .. } = find_lookalike(text.get(span.range())?, |_, _| true)?.offset_by(span.range().start);
+    let ParseError { range, message, help, .. } =
+        find_lookalike(text.get(span.range())?, |_, _| true)?.offset_by(span.range().start);
     let span = Span::new(range.start, range.end);
     Some(diagnostic.clone().say_instead(*message).at(Location { source, span }).help(help))
 }
@@ -84,7 +84,7 @@ fn find_lookalike(text: &str, is_wrong: impl Fn(&str, char) -> bool) -> Option<P
 }
 
 /// Returns help for a string that was probably meant as a list or mapping but lacks a space after `-` or `:`.
-pub(crate) fn advice(text: &str) -> Option<&'static str> {
+pub(crate) fn missing_space_help(text: &str) -> Option<&'static str> {
     let is_item = |line: &str| line.strip_prefix('-').is_some_and(|item| item.starts_with(char::is_alphanumeric));
     if text.lines().any(|line| is_item(line.trim_start())) {
         Some(DASH_HELP)
@@ -108,7 +108,8 @@ const NON_YAML_LINES: [(&str, &str, &str); 5] = [
     ("//", "this is no comment in YAML", "begin comments with `#`"),
 ];
 const CONFLICT_MESSAGE: &str = "Git left a conflict here";
-const CONFLICT_HELP: &str = "keep one of the two versions, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
+const CONFLICT_HELP: &str =
+    "keep one of the two versions, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
 
 /// Looks for a typo in the line where parsing failed and in the previous line, because the parser often fails one line
 /// late. `is_key_error` is true if the parser reported a missing or unexpected key.
@@ -122,7 +123,9 @@ pub(super) fn find_near(text: &str, position: usize, is_key_error: bool) -> Opti
     let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
     let (start, line) = lines.next()?;
     let consumed = line.get(..character_at(text, position).end - start).unwrap_or(line);
-    let here = non_yaml_line(line).or_else(|| find_lookalike(consumed, is_syntax)).or_else(|| is_key_error.then(|| missing_space_after_dash(line))?);
+    let here = non_yaml_line(line)
+        .or_else(|| find_lookalike(consumed, is_syntax))
+        .or_else(|| is_key_error.then(|| missing_space_after_dash(line))?);
     if let Some(here) = here {
         return Some(here.offset_by(start));
     }
@@ -134,7 +137,9 @@ pub(super) fn find_near(text: &str, position: usize, is_key_error: bool) -> Opti
     let missing_space = || is_key_error.then(|| missing_space_after_dash(line).or_else(|| malformed_key(line)))?;
     // After a `//` comment at the top of JSON, the parser fails at the first key.
     let top = || non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
-    top().or_else(|| Some(non_yaml_line(line).or_else(|| find_lookalike(line, is_wrong)).or_else(missing_space)?.offset_by(start)))
+    top().or_else(|| {
+        Some(non_yaml_line(line).or_else(|| find_lookalike(line, is_wrong)).or_else(missing_space)?.offset_by(start))
+    })
 }
 
 /// Finds a typographic quote in the line where an unclosed quoted scalar starts.
@@ -145,7 +150,8 @@ pub(super) fn find_typographic_quote(text: &str, position: usize) -> Option<Pars
 
 fn non_yaml_line(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
-    let (prefix, message, help) = NON_YAML_LINES.into_iter().find(|(prefix, ..)| line.trim_start().starts_with(prefix))?;
+    let (prefix, message, help) =
+        NON_YAML_LINES.into_iter().find(|(prefix, ..)| line.trim_start().starts_with(prefix))?;
     Some(ParseError::new(start..start + prefix.len(), message, help))
 }
 
@@ -156,7 +162,8 @@ fn has_key(line: &str) -> bool {
 /// Reports a list item that lacks the space after its dash.
 fn missing_space_after_dash(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
-    (advice(line) == Some(DASH_HELP)).then(|| ParseError::new(start..start + 1, "no space stands behind this dash", DASH_HELP))
+    (missing_space_help(line) == Some(DASH_HELP))
+        .then(|| ParseError::new(start..start + 1, "no space stands behind this dash", DASH_HELP))
 }
 
 /// Reports a key that lacks its colon, or the space after the colon.

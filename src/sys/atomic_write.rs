@@ -1,0 +1,48 @@
+//! Atomic file replacement: output goes to a temporary file, which is then renamed over the target.
+//!
+//! The launcher's sandbox exposes only temporary files with these names to `rmq`.
+
+use std::fs;
+use std::io;
+use std::path::Path;
+
+/// The suffix of temporary file names.
+pub const ENDING: &str = ".rmq-part";
+
+/// Returns true for the name of a temporary file, including one left by an older version.
+pub fn is_part(name: &str) -> bool {
+    name.starts_with('.') && name.ends_with(ENDING)
+}
+
+/// Returns the directory that contains a file.
+pub fn folder_of(file: &Path) -> &Path {
+    match file.parent() {
+        Some(parent) if !parent.as_os_str().is_empty() => parent,
+        Some(_) => Path::new("."),
+        None => file,
+    }
+}
+
+/// Renames a temporary file over `file`, preserving the owner and permissions of `file`.
+///
+/// # Errors
+///
+/// Fails if `file` is read-only, its owner or permissions cannot be preserved, or the rename fails.
+pub fn replace(temp_file: &Path, file: &Path) -> io::Result<()> {
+    // WASI does not expose permissions, so the host preserves them.
+    #[cfg(unix)]
+    if let Ok(old) = fs::metadata(file) {
+        copy_owner_and_permissions(temp_file, &old)?;
+    }
+    fs::rename(temp_file, file)
+}
+
+#[cfg(unix)]
+fn copy_owner_and_permissions(temp_file: &Path, old: &fs::Metadata) -> io::Result<()> {
+    use std::os::unix::fs::{MetadataExt as _, chown};
+    if old.permissions().readonly() {
+        return Err(io::ErrorKind::PermissionDenied.into());
+    }
+    chown(temp_file, Some(old.uid()), Some(old.gid()))?;
+    fs::set_permissions(temp_file, old.permissions())
+}

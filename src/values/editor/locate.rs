@@ -1,0 +1,18 @@
+//! Locates a value in a values file.
+
+use std::ops::Range;
+
+use super::document;
+use crate::yaml::FieldPath;
+
+/// Returns the byte range of the value at `path`, or of its nearest ancestor that the file sets.
+pub fn place(text: &str, path: &FieldPath) -> Option<Range<usize>> {
+    let document = document::read(text).ok()?;
+    let mut full_path = document.root.clone().join(path);
+    loop {
+        if let Some(location) = document.node.at(&full_path).and_then(|node| node.location) {
+            return Some(location.span.range());
+        }
+        full_path.pop()?;
+    }
+}

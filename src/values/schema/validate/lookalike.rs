@@ -1,0 +1,27 @@
+//! Reports strings that are invalid only because of a look-alike or invisible character.
+
+use super::{FieldValue, Validator};
+use crate::diagnostic::{Diagnostic, code};
+use crate::yaml::typo::{self, is_invisible, is_lookalike};
+
+impl Validator<'_> {
+    /// Reports an invalid string. If correcting its look-alike characters makes it valid, reports the first one
+    /// instead.
+    pub(super) fn report_invalid(&mut self, text: &str, diagnostic: Diagnostic, is_valid: impl Fn(&str) -> bool) {
+        let is_typo = text.contains(is_lookalike) && is_valid(&typo::correct_typos(text));
+        let typo = if is_typo { self.as_lookalike_diagnostic(&diagnostic) } else { None };
+        self.report(typo.unwrap_or(diagnostic));
+    }
+
+    /// Warns if a valid string starts or ends with an invisible character.
+    pub(super) fn warn_if_invisible_ends(&mut self, target: FieldValue, text: &str) {
+        if text.starts_with(is_invisible) || text.ends_with(is_invisible) {
+            let diagnostic = target.locate(Diagnostic::warning(code::INVALID_VALUE, ""));
+            self.as_lookalike_diagnostic(&diagnostic).into_iter().for_each(|typo| self.report(typo));
+        }
+    }
+
+    fn as_lookalike_diagnostic(&self, diagnostic: &Diagnostic) -> Option<Diagnostic> {
+        typo::as_lookalike_diagnostic(diagnostic, self.sources.text(diagnostic.location?.source))
+    }
+}
