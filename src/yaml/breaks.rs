@@ -1,5 +1,4 @@
-//! Unicode line breaks (NEL, LS, PS). Kubernetes' YAML 1.1 parser ends a line at them, but our YAML 1.2 parser does
-//! not.
+//! Unicode line breaks (NEL, LS, PS), which end a line in Kubernetes (YAML 1.1) but not in our parser (YAML 1.2).
 //!
 //! They are replaced with line feeds before parsing, so both parsers see the same structure. Inside a scalar, only NEL
 //! becomes a line feed, while LS and PS are preserved. This module therefore decodes the scalars that contain them.

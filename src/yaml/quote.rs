@@ -6,7 +6,7 @@ use std::fmt::Write;
 use super::scalar;
 
 /// Strings of this length or longer are always quoted.
-const PLAIN_LIMIT: usize = 128;
+const PLAIN_LEN_LIMIT: usize = 128;
 
 /// The quantity and duration suffixes that need no quotes after a number.
 const UNITS: &[&str] = &["m", "k", "Ki", "M", "Mi", "G", "Gi", "T", "Ti", "P", "Pi", "s", "h"];
@@ -95,7 +95,7 @@ fn needs_escape(ch: char) -> bool {
 }
 
 fn is_plain_safe(text: &str) -> bool {
-    let is_short = text.len() < PLAIN_LIMIT;
+    let is_short = text.len() < PLAIN_LEN_LIMIT;
     is_short && (is_simple_token(text) || is_quantity(text)) && scalar::is_string(text)
 }
 

@@ -27,13 +27,13 @@ fn escape_invisible(character: char) -> Vec<char> {
 
 /// Formats names as a list of alternatives: "`a`, `b` or `c`".
 pub(crate) fn either(names: &[impl AsRef<str>]) -> Sentence {
-    let quoted = |name: &dyn AsRef<str>| Sentence::from(quote(name.as_ref()));
+    let quote_name = |name: &dyn AsRef<str>| Sentence::from(quote(name.as_ref()));
     match names {
         [] => Sentence::default(),
-        [only] => quoted(only),
+        [only] => quote_name(only),
         [first, middle @ .., last] => {
-            let first = middle.iter().fold(quoted(first), |all, name| say!("{}, {}", all, quoted(name)));
-            say!("{} or {}", first, quoted(last))
+            let first = middle.iter().fold(quote_name(first), |all, name| say!("{}, {}", all, quote_name(name)));
+            say!("{} or {}", first, quote_name(last))
         }
     }
 }
