@@ -123,7 +123,7 @@ fn read_resource(document: &Mapping) -> Report<ParsedValues> {
         match (entry.key.as_str(), &entry.value.value) {
             ("apiVersion" | "kind", _) | ("spec" | "metadata", Value::Null) => {}
             ("spec", Value::Mapping(values)) => {
-                (parsed.values, parsed.location) = (values.clone(), entry.value.location)
+                (parsed.values, parsed.location) = (values.clone(), entry.value.location);
             }
             ("metadata", Value::Mapping(metadata)) => {
                 parsed.name = read_string(metadata, "name", &mut diagnostics);

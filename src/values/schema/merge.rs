@@ -25,7 +25,7 @@ pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) 
         let path = join(path, &entry.key);
         match (&existing.value.value, &entry.value.value) {
             (Value::Mapping(base), Value::Mapping(overlay)) => {
-                diagnostics.extend(empty_key_warnings(base, overlay, &path))
+                diagnostics.extend(empty_key_warnings(base, overlay, &path));
             }
             (Value::Mapping(base), _) if base.is_empty() => {}
             (base, _) if *base != Value::Null && entry.value.is_blank() => {

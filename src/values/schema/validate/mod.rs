@@ -107,10 +107,10 @@ impl Validator<'_> {
             Kind::Choice { words, .. } => self.choice(target, words),
             Kind::Texts(format) => self.items(target, |validator, target| validator.item_text(target, format)),
             Kind::TextMap { key, value } => {
-                self.entries(target, key, |validator, target| validator.map_text(target, value))
+                self.entries(target, key, |validator, target| validator.map_text(target, value));
             }
             Kind::Amounts { key, value, .. } => {
-                self.entries(target, key, |validator, target| validator.map_amount(target, value))
+                self.entries(target, key, |validator, target| validator.map_amount(target, value));
             }
             Kind::Settings(key) => self.entries(target, key, Self::setting),
             Kind::Rows(fields) => self.items(target, |validator, target| validator.row(fields, target)),
