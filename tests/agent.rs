@@ -1,32 +1,30 @@
 //! How the Java agent is rendered: its ConfigMap, its mounts, and values that were written before it existed.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
-mod rendering;
-
-use rendering::{read, render, render_only, render_sound, sound};
 use rmq::render::Rendered;
 use rmq::yaml::{FieldPath, Node};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
+use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 
-const ALL_USERS: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+const ALL_AGENT_USERS: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 const JOINED: &str = "namesrv: {join: [\"old.example.com:9876\"]}\n";
 
 fn file(path: &str) -> Vec<u8> {
     std::fs::read(format!("{}/agent/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-/// Reads an object with a parser that is not ours.
+/// Parses an object with `serde_yaml`, independently of rmq's parser.
 fn value(object: &Rendered) -> Value {
     serde_yaml::from_str(&object.text).unwrap()
 }
 
 fn agent(objects: &[Rendered]) -> Option<&Rendered> {
-    let mut found = objects.iter().filter(|object| object.template == "agent.yaml.j2");
-    let first = found.next();
-    assert!(found.next().is_none());
+    let mut agents = objects.iter().filter(|object| object.template == "agent.yaml.j2");
+    let first = agents.next();
+    assert!(agents.next().is_none());
     first
 }
 
@@ -43,12 +41,13 @@ fn items<'a>(owner: &'a Value, list: &str) -> impl Iterator<Item = &'a Value> {
 fn decode(base64: &str) -> Vec<u8> {
     let alphabet = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     assert!(base64.len().is_multiple_of(4));
-    let digits = base64.trim_end_matches('=').bytes().map(|digit| alphabet.iter().position(|it| *it == digit).unwrap());
+    let digits =
+        base64.trim_end_matches('=').bytes().map(|digit| alphabet.iter().position(|symbol| *symbol == digit).unwrap());
     let bits: Vec<bool> = digits.flat_map(|digit| (0..6).rev().map(move |bit| digit >> bit & 1 == 1)).collect();
     bits.chunks_exact(8).map(|byte| byte.iter().fold(0, |sum, bit| sum << 1 | u8::from(*bit))).collect()
 }
 
-/// Checks that every ConfigMap of a Pod is rendered, and that every container mounts the agent where it runs it.
+/// Checks that every ConfigMap that a Pod mounts is rendered, and that each container mounts the agent files it uses.
 fn assert_startable(objects: &[Rendered]) {
     for object in objects {
         let pod = &value(object)["spec"]["template"]["spec"];
@@ -57,7 +56,7 @@ fn assert_startable(objects: &[Rendered]) {
         }
         for container in items(pod, "initContainers").chain(items(pod, "containers")) {
             let text = container.to_string();
-            for before in ["/run.sh", "/probe.sh", "/rmq-agent.jar"].iter().filter_map(|it| text.split_once(it)) {
+            for before in ["/run.sh", "/probe.sh", "/rmq-agent.jar"].iter().filter_map(|file| text.split_once(file)) {
                 let directory = before.0.rsplit(['"', ':']).next().unwrap();
                 let mount = items(container, "volumeMounts").find(|mount| mount["mountPath"] == directory).unwrap();
                 let volumes: Vec<_> = items(pod, "volumes").filter(|volume| volume["name"] == mount["name"]).collect();
@@ -70,13 +69,14 @@ fn assert_startable(objects: &[Rendered]) {
 
 #[test]
 fn the_config_map_holds_the_committed_files() {
-    let objects = render_sound("").objects;
+    let objects = render_valid("").objects;
     let object = agent(&objects).unwrap();
     let (map, jar) = (value(object), file("rmq-agent.jar"));
     let base64 = map["binaryData"]["rmq-agent.jar"].as_str().unwrap();
     assert!(decode(base64) == jar);
     assert!(
-        read(&object.text).at(&FieldPath::from(["binaryData", "rmq-agent.jar"])).and_then(Node::as_str) == Some(base64)
+        parse_object(&object.text).at(&FieldPath::from(["binaryData", "rmq-agent.jar"])).and_then(Node::as_str)
+            == Some(base64)
     );
     for name in ["run.sh", "probe.sh"] {
         assert_eq!(map["data"][name].as_str().unwrap().as_bytes(), file(&format!("scripts/{name}")));
@@ -104,7 +104,7 @@ fn the_config_map_is_rendered_only_if_a_pod_mounts_it() {
         ("mode: standalone\ntopics: [{name: orders}]\n", true),
         (&format!("mode: standalone\ntoolbox: {{enabled: false}}\n{JOINED}"), true),
     ] {
-        let objects = render_sound(values).objects;
+        let objects = render_valid(values).objects;
         assert_eq!(agent(&objects).is_some(), is_needed, "{values}");
         assert_eq!(objects.iter().any(|object| object.text.contains("/opt/rmq-agent")), is_needed, "{values}");
         assert_startable(&objects);
@@ -112,27 +112,27 @@ fn the_config_map_is_rendered_only_if_a_pod_mounts_it() {
 }
 
 #[test]
-fn the_broker_agent_knows_whether_the_coordinator_elects() {
-    for (values, want) in [
+fn the_broker_agent_is_told_whether_the_coordinator_runs_elections() {
+    for (values, expected) in [
         ("", "broker,election"),
         ("broker: {coordinator: {election: false}}", "broker"),
         ("broker: {coordinator: {enabled: false}}", "broker"),
         ("mode: replicated", "broker"),
     ] {
-        let pod = pod(&render_sound(values).objects, "rocketmq-broker");
-        let option = format!("-javaagent:/opt/rmq-agent/rmq-agent.jar={want}");
+        let pod = pod(&render_valid(values).objects, "rocketmq-broker");
+        let option = format!("-javaagent:/opt/rmq-agent/rmq-agent.jar={expected}");
         assert!(items(&pod["containers"][0], "args").any(|argument| *argument == option), "{values}");
     }
 }
 
 #[test]
-fn only_adds_the_config_map_to_components_that_mount_it() {
-    let only = |word: &str| sound(render_only(ALL_USERS, &[word.to_owned()])).objects;
-    for word in ["broker", "broker-g1", "proxy", "toolbox", "topics"] {
-        assert_startable(&only(word));
+fn the_only_flag_adds_the_config_map_to_components_that_mount_it() {
+    let only = |selector: &str| expect_manifests(render_only(ALL_AGENT_USERS, &[selector.to_owned()])).objects;
+    for selector in ["broker", "broker-g1", "proxy", "toolbox", "topics"] {
+        assert_startable(&only(selector));
     }
-    for word in ["namesrv", "controller", "smoke-test", "StatefulSet/rocketmq-broker"] {
-        assert!(agent(&only(word)).is_none(), "{word}");
+    for selector in ["namesrv", "controller", "smoke-test", "StatefulSet/rocketmq-broker"] {
+        assert!(agent(&only(selector)).is_none(), "{selector}");
     }
 }
 
@@ -140,7 +140,9 @@ fn only_adds_the_config_map_to_components_that_mount_it() {
 fn the_former_names_of_config_maps_still_work() {
     for former in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
         let patch = format!("patches: [{{target: {{name: {former}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
-        let objects = sound(render_only(&format!("{ALL_USERS}{patch}"), &[format!("ConfigMap/{former}")])).objects;
+        let objects =
+            expect_manifests(render_only(&format!("{ALL_AGENT_USERS}{patch}"), &[format!("ConfigMap/{former}")]))
+                .objects;
         let [object] = objects.as_slice() else { panic!("{objects:?}") };
         assert_eq!(object.name, format!("{former}-v2"));
         assert_eq!(value(object)["metadata"]["labels"]["a"], "b");
@@ -148,18 +150,18 @@ fn the_former_names_of_config_maps_still_work() {
         let source = json!({"configMap": {"name": former}});
         let volumes =
             json!([{"name": "a", "configMap": source["configMap"]}, {"name": "b", "projected": {"sources": [source]}}]);
-        let objects = render_sound(&format!("{ALL_USERS}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
+        let objects = render_valid(&format!("{ALL_AGENT_USERS}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
         assert_eq!(pod(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{former}-v2\"")).count(), 2);
     }
 }
 
 #[test]
 fn the_agent_avoids_the_users_volume_and_mount_path() {
-    let own = "extraVolumes: [{name: rmq-agent, emptyDir: {}}], extraVolumeMounts: [{name: rmq-agent, mountPath: /opt/rmq-agent/}]";
+    let user_volume = "extraVolumes: [{name: rmq-agent, emptyDir: {}}], extraVolumeMounts: [{name: rmq-agent, mountPath: /opt/rmq-agent/}]";
     let values = format!(
-        "broker: {{{own}}}\nproxy: {{enabled: true, {own}}}\ntopics: [{{name: a}}]\ntopicsJob: {{{own}}}\n{JOINED}"
+        "broker: {{{user_volume}}}\nproxy: {{enabled: true, {user_volume}}}\ntopics: [{{name: a}}]\ntopicsJob: {{{user_volume}}}\n{JOINED}"
     );
-    let objects = render_sound(&values).objects;
+    let objects = render_valid(&values).objects;
     assert_startable(&objects);
     let proxy_config = objects.iter().find(|object| object.name == "rocketmq-proxy-config-v2").unwrap();
     assert_eq!(value(proxy_config)["data"]["proxy.sh"], "exec bash /opt/rmq-agent-2/probe.sh \"$@\"\n");
@@ -167,15 +169,15 @@ fn the_agent_avoids_the_users_volume_and_mount_path() {
 
 #[test]
 fn a_patch_for_all_config_maps_changes_only_the_metadata_of_the_agent() {
-    let plain = value(agent(&render_sound("").objects).unwrap());
+    let unpatched = value(agent(&render_valid("").objects).unwrap());
     let values = "patches:
 - {target: {kind: ConfigMap}, merge: {metadata: {labels: {a: b}}, data: {extra: text}}}
 - {target: {kind: ConfigMap}, json: [{op: remove, path: /data/extra}]}
 ";
-    let objects = render_sound(values).objects;
+    let objects = render_valid(values).objects;
     let mut patched = value(agent(&objects).unwrap());
     assert_eq!(patched["metadata"]["labels"].as_object_mut().unwrap().remove("a").unwrap(), "b");
-    assert!(patched == plain);
+    assert!(patched == unpatched);
 }
 
 #[test]
@@ -191,7 +193,7 @@ patches:
   - {{op: replace, path: /spec/template/spec/containers/0/args, value: [/etc/rocketmq/proxy.sh, start, java, Main]}}
 "
     );
-    let objects = render_sound(&values).objects;
+    let objects = render_valid(&values).objects;
     assert_startable(&objects);
     let arguments = &pod(&objects, "rocketmq-proxy")["containers"][0]["args"];
     assert_eq!(*arguments, json!(["-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy", "Main"]));
@@ -207,8 +209,11 @@ fn the_heap_of_the_topics_job_fits_its_limit() {
         ("{extraEnv: [{name: RMQ_AGENT_HEAP, value: 1g}]}", "1g", 0),
     ] {
         let report = render(&format!("topics: [{{name: orders}}]\ntopicsJob: {job}\n"));
-        assert_eq!(report.diagnostics.iter().filter(|found| found.code.to_string() == "RMQ306").count(), warnings);
-        let pod = pod(&sound(report).objects, "rocketmq-topics");
+        assert_eq!(
+            report.diagnostics.iter().filter(|diagnostic| diagnostic.code.to_string() == "RMQ306").count(),
+            warnings
+        );
+        let pod = pod(&expect_manifests(report).objects, "rocketmq-topics");
         let heaps = items(&pod["containers"][0], "env").filter(|variable| variable["name"] == "RMQ_AGENT_HEAP");
         assert_eq!(heaps.map(|variable| &variable["value"]).collect::<Vec<_>>(), [heap], "{job}");
     }

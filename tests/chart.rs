@@ -1,7 +1,7 @@
-//! charts/rocketmq as far as no Helm is needed; `cargo xtask test helm-chart` asks both.
+//! Checks of charts/rocketmq that need no Helm. `cargo xtask test helm-chart` tests the chart with Helm 3 and 4.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use std::path::Path;
 
@@ -19,7 +19,7 @@ fn value(file: &str, key: &str) -> String {
 }
 
 #[test]
-fn versions_are_those_of_rmq_and_of_the_default_cluster() {
+fn chart_versions_match_rmq_and_the_default_rocketmq_version() {
     let default = values::load(&Sources::new(), &[]).value.unwrap().values.version;
     assert_eq!(value("Chart.yaml", "version"), env!("CARGO_PKG_VERSION"));
     assert_eq!(value("Chart.yaml", "appVersion"), default);
@@ -27,15 +27,15 @@ fn versions_are_those_of_rmq_and_of_the_default_cluster() {
 }
 
 #[test]
-fn nothing_in_it_is_a_plugin() {
-    let mut folders = vec![chart()];
-    while let Some(folder) = folders.pop() {
-        for entry in std::fs::read_dir(folder).unwrap() {
+fn the_chart_contains_no_plugin_manifest() {
+    let mut dirs = vec![chart()];
+    while let Some(dir) = dirs.pop() {
+        for entry in std::fs::read_dir(dir).unwrap() {
             let path = entry.unwrap().path();
-            // Helm takes the first file of this name in an archive for that of the plugin.
+            // Helm treats the first `plugin.yaml` in an archive as the plugin's manifest.
             assert!(path.file_name().unwrap() != "plugin.yaml", "{}", path.display());
             if path.is_dir() {
-                folders.push(path);
+                dirs.push(path);
             }
         }
     }

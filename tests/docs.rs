@@ -1,13 +1,13 @@
-//! What the pages say, held against each other and against the program.
+//! Checks the documentation: both languages agree, links resolve, and the commands shown really work.
 
 #![cfg(feature = "cli")]
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-/// The two commands that a newcomer needs; the README names them, and each stands alone in a block.
+/// The two commands that a newcomer needs. The README shows each in its own code block.
 const TWO_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
 
 fn root() -> &'static Path {
@@ -18,8 +18,8 @@ fn read(path: &Path) -> String {
     std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-fn pages_in(folder: &str) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(root().join(folder)).unwrap().map(|entry| entry.unwrap().path());
+fn pages_in(dir: &str) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(root().join(dir)).unwrap().map(|entry| entry.unwrap().path());
     let mut pages: Vec<PathBuf> =
         entries.filter(|path| path.extension().is_some_and(|extension| extension == "md")).collect();
     pages.sort();
@@ -35,12 +35,12 @@ fn pairs() -> Vec<(PathBuf, PathBuf)> {
     std::iter::once(readme).chain(chinese.into_iter().map(page)).collect()
 }
 
-/// A page as far as two languages have it in common.
+/// The structure of a page, which must be the same in both languages.
 #[derive(Default)]
 struct Page {
     /// The level of each heading, in order.
     headings: Vec<usize>,
-    /// Each code block: what stands behind its fence, then its lines.
+    /// Each code block: its info string, then its lines.
     blocks: Vec<(String, Vec<String>)>,
     /// The number of lines of each table, in order.
     tables: Vec<usize>,
@@ -70,18 +70,18 @@ fn parse(text: &str) -> Page {
             None => {}
         }
     }
-    assert!(!is_code, "a code block has no end");
+    assert!(!is_code, "a code block is not closed");
     page
 }
 
-/// Comments are in the language of the page.
+/// Strips comments, which are translated.
 fn without_comments(block: &(String, Vec<String>)) -> (String, Vec<String>) {
     let code = |line: &String| line.split_once('#').map_or(line.as_str(), |(code, _)| code).trim_end().to_owned();
     (block.0.clone(), block.1.iter().map(code).collect())
 }
 
-/// Pages of rules show what `rmq` says in their language: places and codes are the same.
-fn without_sentences(block: &(String, Vec<String>)) -> (String, Vec<String>) {
+/// Strips the message text from the output on rule pages. It is translated; locations and codes are not.
+fn without_messages(block: &(String, Vec<String>)) -> (String, Vec<String>) {
     let start = |line: &String| line.split("] ").next().unwrap_or_default().to_owned();
     (block.0.clone(), block.1.iter().map(start).collect())
 }
@@ -94,8 +94,8 @@ fn both_languages_have_the_same_headings_and_code() {
         assert_eq!(first.headings, second.headings, "{name}: levels of headings");
         assert_eq!(first.blocks.len(), second.blocks.len(), "{name}: code blocks");
         for (first, second) in first.blocks.iter().zip(&second.blocks) {
-            let is_said = first.0 == "text" && english.parent().unwrap().ends_with("rules");
-            let in_common = if is_said { without_sentences } else { without_comments };
+            let is_rule_output = first.0 == "text" && english.parent().unwrap().ends_with("rules");
+            let in_common = if is_rule_output { without_messages } else { without_comments };
             assert_eq!(in_common(first), in_common(second), "{name}");
         }
     }
@@ -106,8 +106,8 @@ fn both_languages_have_the_same_tables_and_links() {
     for (english, chinese) in pairs() {
         let targets = |page: &Path| {
             let target = |link: String| page.parent().unwrap().join(link).canonicalize().unwrap().display().to_string();
-            let of_english = |path: String| path.replace("/docs/zh/", "/docs/").replace("README.zh-CN.md", "README.md");
-            let mut targets: Vec<String> = links(&read(page)).into_iter().map(target).map(of_english).collect();
+            let to_english = |path: String| path.replace("/docs/zh/", "/docs/").replace("README.zh-CN.md", "README.md");
+            let mut targets: Vec<String> = links(&read(page)).into_iter().map(target).map(to_english).collect();
             targets.sort();
             targets
         };
@@ -138,16 +138,16 @@ fn the_readme_names_the_two_commands() {
 }
 
 #[test]
-fn github_runs_the_first_message_of_the_readme() {
+fn github_ci_runs_the_quick_start_of_the_readme() {
     let page = parse(&read(&root().join("README.md")));
     let first =
         page.blocks.iter().map(|(_, lines)| lines).find(|lines| lines.iter().any(|line| line.contains("smoke-test")));
-    let lines: String = first.expect("a first message").iter().flat_map(|line| ["        ", line, "\n"]).collect();
+    let lines: String = first.expect("the quick start").iter().flat_map(|line| ["        ", line, "\n"]).collect();
     let workflow = read(&root().join(".github/workflows/ci.yml"));
-    assert!(workflow.contains(&format!("      run: |\n{lines}")), "ci.yml does not type\n{lines}");
+    assert!(workflow.contains(&format!("      run: |\n{lines}")), "ci.yml does not run\n{lines}");
 }
 
-/// What the tests run has its version where it is built from.
+/// Every version in the README's table must appear in a file that pins what the tests run.
 #[test]
 fn the_readme_names_the_versions_that_tests_run() {
     let mut files = [
@@ -159,18 +159,17 @@ fn the_readme_names_the_versions_that_tests_run() {
     .map(|file| root().join(file))
     .to_vec();
     for entry in std::fs::read_dir(root().join("templates/clients")).unwrap() {
-        let folder = entry.unwrap().path();
-        files.extend(std::fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path()));
+        let dir = entry.unwrap().path();
+        files.extend(std::fs::read_dir(dir).into_iter().flatten().map(|entry| entry.unwrap().path()));
     }
     let sources: String = files.iter().map(|file| read(file)).collect();
     for readme in ["README.md", "README.zh-CN.md"] {
         let text = read(&root().join(readme));
         let (_, table) = text.split_once("| Kubernetes | ").expect("a table of versions");
         let table = table.split("\n\n").next().unwrap_or_default();
-        let is_version =
-            |word: &&str| word.split('.').count() == 3 && word.starts_with(|letter: char| letter.is_ascii_digit());
+        let is_version = |word: &&str| word.split('.').count() == 3 && word.starts_with(|ch: char| ch.is_ascii_digit());
         let versions: Vec<&str> =
-            table.split(|letter: char| !letter.is_ascii_digit() && letter != '.').filter(is_version).collect();
+            table.split(|ch: char| !ch.is_ascii_digit() && ch != '.').filter(is_version).collect();
         assert!(versions.len() > 10, "{readme}: {versions:?}");
         let unknown: Vec<&&str> = versions.iter().filter(|version| !sources.contains(**version)).collect();
         assert!(unknown.is_empty(), "{readme} names {unknown:?}, which no test runs");
@@ -187,7 +186,7 @@ fn the_readme_lists_every_example() {
 }
 
 #[test]
-fn links_to_files_lead_somewhere() {
+fn links_to_files_resolve() {
     for page in all_pages() {
         for link in links(&read(&page)) {
             let target = page.parent().unwrap().join(&link);
@@ -196,21 +195,21 @@ fn links_to_files_lead_somewhere() {
     }
 }
 
-/// Returns the README and the other pages beside it, and every page of the manual.
+/// Returns the top-level Markdown files and every page of the manual.
 fn all_pages() -> Vec<PathBuf> {
     [".", "docs", "docs/guides", "docs/rules", "docs/zh", "docs/zh/guides", "docs/zh/rules"].map(pages_in).concat()
 }
 
 #[test]
-fn links_to_headings_lead_somewhere() {
-    // As GitHub names a heading.
+fn links_to_headings_resolve() {
+    // GitHub's anchor for a heading.
     let anchor = |line: &str| {
         let title = line.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
-        title.replace(|letter: char| !letter.is_alphanumeric() && !"-_".contains(letter), "")
+        title.replace(|ch: char| !ch.is_alphanumeric() && !"-_".contains(ch), "")
     };
     for page in all_pages() {
         let text = read(&page);
-        for (file, heading) in inside(&text).filter_map(|target| target.split_once('#')) {
+        for (file, heading) in local_targets(&text).filter_map(|target| target.split_once('#')) {
             let target = if file.is_empty() { text.clone() } else { read(&page.parent().unwrap().join(file)) };
             let is_there = target.lines().any(|line| line.starts_with('#') && anchor(line) == heading);
             assert!(is_there, "{}: {file}#{heading}", page.display());
@@ -219,7 +218,7 @@ fn links_to_headings_lead_somewhere() {
 }
 
 #[test]
-fn the_readme_leads_to_every_page() {
+fn the_readme_links_to_every_page() {
     let linked: Vec<PathBuf> = links(&read(&root().join("README.md"))).iter().map(|link| root().join(link)).collect();
     for page in ["docs", "docs/guides"].map(pages_in).concat() {
         assert!(linked.contains(&page), "README.md has no link to {}", page.display());
@@ -228,75 +227,75 @@ fn the_readme_leads_to_every_page() {
 
 /// Returns the files of the project that a page links to.
 fn links(text: &str) -> Vec<String> {
-    let files = inside(text).filter_map(|target| target.split('#').next());
+    let files = local_targets(text).filter_map(|target| target.split('#').next());
     files.filter(|file| !file.is_empty()).map(str::to_owned).collect()
 }
 
 /// Returns the targets of links inside the project.
 ///
-/// `../../releases` and `../../issues` are pages that GitHub has beside the project.
-fn inside(text: &str) -> impl Iterator<Item = &str> {
+/// Skips `../../releases` and `../../issues`, which exist only on GitHub.
+fn local_targets(text: &str) -> impl Iterator<Item = &str> {
     let targets = text.split("](").skip(1).filter_map(|rest| rest.split_once(')')).map(|(target, _)| target);
     targets.filter(|target| !target.contains("://") && !["../../releases", "../../issues"].contains(target))
 }
 
 #[test]
-fn commands_that_pages_show_run() {
-    for (page, least) in [("README.md", 5), ("docs/commands.md", 5), ("docs/plan.md", 2)] {
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(page.replace(['/', '.'], "-"));
-        let _ = std::fs::remove_dir_all(&folder);
-        std::fs::create_dir_all(folder.join("examples")).unwrap();
+fn documented_commands_succeed() {
+    for (page, min_count) in [("README.md", 5), ("docs/commands.md", 5), ("docs/plan.md", 2)] {
+        let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(page.replace(['/', '.'], "-"));
+        let _ = std::fs::remove_dir_all(&dir);
+        std::fs::create_dir_all(dir.join("examples")).unwrap();
         for entry in std::fs::read_dir(root().join("examples")).unwrap() {
             let path = entry.unwrap().path();
-            std::fs::copy(&path, folder.join("examples").join(path.file_name().unwrap())).unwrap();
+            std::fs::copy(&path, dir.join("examples").join(path.file_name().unwrap())).unwrap();
         }
         if page != "README.md" {
-            // The page is about single commands: values with two groups serve all of them.
-            std::fs::copy(root().join("examples/two-groups.yaml"), folder.join("values.yaml")).unwrap();
+            // These pages show independent commands. Values with two groups work for all of them.
+            std::fs::copy(root().join("examples/two-groups.yaml"), dir.join("values.yaml")).unwrap();
             let corefile = root().join("tests/data/coredns/stock/kubeadm.corefile");
-            std::fs::copy(corefile, folder.join("Corefile")).unwrap();
+            std::fs::copy(corefile, dir.join("Corefile")).unwrap();
             for file in ["metadata.json", "plain_acl.yml"] {
-                std::fs::copy(root().join("tests/import").join(file), folder.join(file)).unwrap();
+                std::fs::copy(root().join("tests/import").join(file), dir.join(file)).unwrap();
             }
         }
         let shown: Vec<String> =
             parse(&read(&root().join(page))).blocks.into_iter().flat_map(|(_, lines)| lines).collect();
         let ours: Vec<&str> = shown.iter().filter_map(|line| arguments(line)).collect();
-        assert!(ours.len() >= least, "{page} shows {} commands", ours.len());
+        assert!(ours.len() >= min_count, "{page} shows {} commands", ours.len());
         for line in ours {
-            run(&folder, line, page != "README.md");
+            run(&dir, line, page != "README.md");
         }
     }
 }
 
-/// The scenario `pages` types what stands behind `<!-- runs -->` into a shell.
+/// The e2e scenario `pages` runs each block that follows `<!-- runs -->` in a shell.
 #[test]
-fn a_guide_says_of_each_command_who_runs_it() {
+fn every_shell_block_in_a_guide_has_a_marker_comment() {
     for page in pages_in("docs/guides").into_iter().chain(pages_in("docs/zh/guides")) {
         let text = read(&page);
         let lines: Vec<&str> = text.lines().map(str::trim).collect();
         let unmarked = lines.windows(2).filter(|pair| pair[1] == "```sh" && !pair[0].ends_with("-->")).count();
-        assert_eq!(unmarked, 0, "{}: commands behind no mark", page.display());
+        assert_eq!(unmarked, 0, "{}: shell blocks without a marker comment", page.display());
     }
 }
 
-/// Returns what is said to the program by this line, if it is called.
+/// Returns the arguments of `rmq`, if the line runs it.
 fn arguments(line: &str) -> Option<&str> {
     line.strip_prefix("rmq ").or(line.strip_prefix("cargo run --release -- "))
 }
 
-/// Runs a call; of a pipe only what stands before it, of `>` the file is written.
-fn run(folder: &Path, line: &str, has_values: bool) {
+/// Runs the first command of a pipeline. With `> FILE`, writes its stdout to that file.
+fn run(dir: &Path, line: &str, has_values: bool) {
     let call = line.split(" | ").next().unwrap_or_default();
-    let (words, file) = call.split_once(" > ").map_or((call, None), |(words, file)| (words, Some(file)));
-    let forced = has_values && words.starts_with("init values.yaml");
-    let words = words.split_whitespace().chain(forced.then_some("--force"));
+    let (args, file) = call.split_once(" > ").map_or((call, None), |(args, file)| (args, Some(file)));
+    let forced = has_values && args.starts_with("init values.yaml");
+    let args = args.split_whitespace().chain(forced.then_some("--force"));
     let Output { status, stdout, stderr } =
-        Command::new(env!("CARGO_BIN_EXE_rmq")).args(words).current_dir(folder).output().unwrap();
+        Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).current_dir(dir).output().unwrap();
     assert!(status.success(), "rmq {line}: {status}\n{}", String::from_utf8_lossy(&stderr));
     if let Some(file) = file {
         assert!(!stdout.is_empty(), "rmq {line} prints nothing");
-        std::fs::write(folder.join(file.trim()), stdout).unwrap();
+        std::fs::write(dir.join(file.trim()), stdout).unwrap();
     }
 }
 
@@ -319,27 +318,27 @@ fn the_documents_of_the_post_render_page_work() {
     let yaml: Vec<String> =
         blocks.into_iter().filter(|(language, _)| language == "yaml").map(|(_, lines)| lines.join("\n")).collect();
     let [cluster, config] = &yaml[..] else { panic!("{} YAML blocks", yaml.len()) };
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("docs-post-render");
-    std::fs::create_dir_all(&folder).unwrap();
-    std::fs::write(folder.join("cluster.yaml"), cluster).unwrap();
-    std::fs::write(folder.join("config.yaml"), config).unwrap();
-    let words = ["post-render", "cluster.yaml", "--config", "config.yaml"];
-    let done = Command::new(env!("CARGO_BIN_EXE_rmq")).args(words).current_dir(&folder).output().unwrap();
-    let (stdout, stderr) = (String::from_utf8_lossy(&done.stdout), String::from_utf8_lossy(&done.stderr));
-    assert!(done.status.success() && stderr.is_empty(), "{stderr}");
+    let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join("docs-post-render");
+    std::fs::create_dir_all(&dir).unwrap();
+    std::fs::write(dir.join("cluster.yaml"), cluster).unwrap();
+    std::fs::write(dir.join("config.yaml"), config).unwrap();
+    let args = ["post-render", "cluster.yaml", "--config", "config.yaml"];
+    let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).current_dir(&dir).output().unwrap();
+    let (stdout, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    assert!(output.status.success() && stderr.is_empty(), "{stderr}");
     assert!(stdout.contains("registry.example:5000/apache/rocketmq:5.5.0@sha256:0"), "{stdout}");
     assert!(stdout.contains("managed-by: Helm\n") && stdout.contains("name: mq-broker-g1\n"), "{stdout}");
 }
 
 /// Runs the program in a new directory with one file, and returns its output. It must not warn.
-fn output_with_file(name: &str, text: &str, words: &[&str]) -> String {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("docs-{name}"));
-    std::fs::create_dir_all(&folder).unwrap();
-    std::fs::write(folder.join(name), text).unwrap();
-    let done = Command::new(env!("CARGO_BIN_EXE_rmq")).args(words).current_dir(&folder).output().unwrap();
-    let stderr = String::from_utf8_lossy(&done.stderr);
-    assert!(done.status.success() && !stderr.contains("warning["), "{words:?}: {stderr}");
-    String::from_utf8(done.stdout).unwrap()
+fn output_with_file(name: &str, text: &str, args: &[&str]) -> String {
+    let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("docs-{name}"));
+    std::fs::create_dir_all(&dir).unwrap();
+    std::fs::write(dir.join(name), text).unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).current_dir(&dir).output().unwrap();
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success() && !stderr.contains("warning["), "{args:?}: {stderr}");
+    String::from_utf8(output.stdout).unwrap()
 }
 
 #[test]
@@ -350,8 +349,8 @@ fn the_first_screen_of_the_readme_shows_real_output() {
     assert_eq!(session.matches("$ kubectl rmq ").count(), 2);
     for call in session.split("$ kubectl rmq ").skip(1) {
         let (command, shown) = call.split_once('\n').unwrap();
-        let (words, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
-        let output = output_with_file("values.yaml", &values.join("\n"), &words.split(' ').collect::<Vec<_>>());
+        let (args, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
+        let output = output_with_file("values.yaml", &values.join("\n"), &args.split(' ').collect::<Vec<_>>());
         let output = output.lines().filter(|line| line.contains(pattern)).collect::<Vec<_>>().join("\n");
         let mut rest = output.as_str();
         for excerpt in shown.split('…').map(str::trim) {
@@ -368,8 +367,8 @@ fn the_argo_cd_plugin_renders_the_document_of_its_guide() {
         blocks.iter().find(|(_, lines)| lines.iter().any(|line| line == "kind: RocketMQCluster")).unwrap();
     let plugin: serde_json::Value = serde_yaml::from_str(&read(&root().join("packaging/argo-cd/plugin.yaml"))).unwrap();
     let command = plugin["spec"]["generate"]["command"].as_array().unwrap();
-    let words: Vec<&str> = command.iter().skip(1).map(|word| word.as_str().unwrap()).collect();
-    let manifests = output_with_file("rocketmq.yaml", &document.join("\n"), &words);
+    let args: Vec<&str> = command.iter().skip(1).map(|word| word.as_str().unwrap()).collect();
+    let manifests = output_with_file("rocketmq.yaml", &document.join("\n"), &args);
     assert!(manifests.contains("  name: rocketmq-broker\n  namespace: mq\n"), "{manifests}");
     assert!(!manifests.contains("managed-by: Helm") && !manifests.contains(".default.svc"), "{manifests}");
 }
@@ -380,7 +379,7 @@ fn the_post_render_page_names_every_field_of_the_configuration() {
         fields.iter().copied().flatten().fold(Vec::new(), |mut all, field| {
             match field.kind {
                 rmq::values::schema::Kind::Section(below) => {
-                    all.extend(paths(below, &format!("{parent}{}.", field.name)))
+                    all.extend(paths(below, &format!("{parent}{}.", field.name)));
                 }
                 _ => all.push(format!("{parent}{}", field.name)),
             }

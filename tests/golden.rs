@@ -1,15 +1,10 @@
-//! The manifests of every example, as plain files beside this one: `RMQ_BLESS=1` writes them anew and then fails once.
+//! Compares the output for every example with `tests/data/golden/`. `RMQ_BLESS=1` updates the files and fails once.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
-
-mod normalized;
-mod rendering;
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 use std::path::{Path, PathBuf};
 
-use normalized::normalized;
-use rendering::{read, render_only, render_sound, sound};
 use rmq::cluster::Role;
 use rmq::i18n::Language;
 use rmq::k8s::schema;
@@ -18,12 +13,14 @@ use rmq::pipeline::Manifests;
 use rmq::render::Rendered;
 use rmq::render::install_notes::Typed;
 use rmq::yaml::{self, Node};
+use support::normalize_agent;
+use support::render::{expect_manifests, parse_object, render_only, render_valid};
 
 /// Everything that is printed for one example.
 struct Example {
     name: String,
     manifests: Manifests,
-    /// The Job that is printed on request only.
+    /// The Job that only `--only smoke-test` renders.
     smoke_test: Manifests,
 }
 
@@ -41,8 +38,8 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-fn files(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+fn files(dir: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(dir).unwrap_or_else(|error| panic!("{}: {error}", dir.display()));
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     paths
@@ -55,18 +52,18 @@ fn examples() -> Vec<Example> {
         let values = std::fs::read_to_string(path).unwrap();
         Example {
             name: path.file_stem().unwrap().to_str().unwrap().to_owned(),
-            manifests: render_sound(&values),
-            smoke_test: sound(render_only(&values, &["smoke-test".to_owned()])),
+            manifests: render_valid(&values),
+            smoke_test: expect_manifests(render_only(&values, &["smoke-test".to_owned()])),
         }
     };
     paths.iter().map(example).collect()
 }
 
 #[test]
-fn examples_render_what_the_golden_files_hold() {
-    let folder = root().join("tests/data/golden");
+fn examples_match_the_golden_files() {
+    let dir = root().join("tests/data/golden");
     let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
-    let mut known = Vec::new();
+    let mut expected_paths = Vec::new();
     let mut changed = Vec::new();
     let examples = examples();
     let minimal = examples.iter().find(|example| example.name == "minimal").unwrap();
@@ -78,22 +75,21 @@ fn examples_render_what_the_golden_files_hold() {
         if example.name == minimal.name || example.smoke_test() != minimal.smoke_test() {
             outputs.push(("smoke-test.yaml", example.smoke_test()));
         }
-        for (ending, text) in outputs {
-            let text = normalized(&text);
-            let path = folder.join(format!("{}.{ending}", example.name));
+        for (extension, text) in outputs {
+            let text = normalize_agent(&text);
+            let path = dir.join(format!("{}.{extension}", example.name));
             if std::fs::read_to_string(&path).ok().as_ref() != Some(&text) {
                 changed.push(format!("{}: {}", path.display(), difference(&path, &text)));
                 if is_blessing {
                     std::fs::write(&path, &text).unwrap();
                 }
             }
-            known.push(path);
+            expected_paths.push(path);
         }
     }
-    let stale: Vec<PathBuf> = files(&folder).into_iter().filter(|path| !known.contains(path)).collect();
-    let way_out =
-        if is_blessing { "written anew: look at the difference, then run again" } else { "RMQ_BLESS=1 writes" };
-    assert!(changed.is_empty(), "{way_out}\n{}", changed.join("\n"));
+    let stale: Vec<PathBuf> = files(&dir).into_iter().filter(|path| !expected_paths.contains(path)).collect();
+    let hint = if is_blessing { "updated: review the diff, then run again" } else { "RMQ_BLESS=1 updates" };
+    assert!(changed.is_empty(), "{hint}\n{}", changed.join("\n"));
     assert!(stale.is_empty(), "files that no example needs: {stale:?}");
 }
 
@@ -123,12 +119,12 @@ fn rendering_twice_gives_the_same_bytes() {
 }
 
 #[test]
-fn a_stream_is_read_back_as_the_objects_it_was_made_of() {
+fn the_stream_parses_back_to_the_rendered_objects() {
     for example in examples() {
         let stream = example.stream();
         let chunks = yaml::split(&stream).unwrap_or_else(|error| panic!("{}: {error:?}", example.name));
         let documents: Vec<Node> =
-            chunks.iter().map(|chunk| read(stream.get(chunk.content.range()).unwrap())).collect();
+            chunks.iter().map(|chunk| parse_object(stream.get(chunk.content.range()).unwrap())).collect();
         assert_eq!(documents.len(), example.manifests.objects.len(), "{}", example.name);
         for (document, object) in documents.iter().zip(&example.manifests.objects) {
             let text =
@@ -142,7 +138,7 @@ fn a_stream_is_read_back_as_the_objects_it_was_made_of() {
 }
 
 #[test]
-fn no_object_stands_twice() {
+fn no_object_is_duplicated() {
     for example in examples() {
         let mut identities: Vec<_> =
             example.manifests.objects.iter().map(|object| (object.kind, &object.namespace, &object.name)).collect();
@@ -153,32 +149,33 @@ fn no_object_stands_twice() {
     }
 }
 
-/// Returns the wave in which Argo CD applies an object: it goes on when all of the wave is healthy, but never waits for the last.
+/// Returns an object's Argo CD sync wave. Argo CD starts a wave once the previous one is healthy, so only the last
+/// wave blocks nothing.
 fn wave(object: &Rendered) -> u32 {
-    let document = read(&object.text);
+    let document = parse_object(&object.text);
     let annotations = document.get("metadata").and_then(|meta| meta.get("annotations"));
     let wave = annotations.and_then(|all| all.get("argocd.argoproj.io/sync-wave")).and_then(Node::as_str);
     wave.map_or(0, |wave| wave.parse().unwrap())
 }
 
 #[test]
-fn argo_cd_starts_brokers_whatever_clients_and_people_wait_for() {
-    let mut waits = 0;
+fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
+    let mut blocking = 0;
     for example in examples() {
         let objects: Vec<_> = example.manifests.objects.iter().chain(&example.smoke_test.objects).collect();
         let last = objects.iter().map(|object| wave(object)).max().unwrap();
         assert!(last > 2, "{}", example.name);
         for object in &objects {
             let is_balancer = object.kind == "Service" && object.text.contains("\n  type: LoadBalancer\n");
-            let place = format!("{}, {}/{}", example.name, object.kind, object.name);
+            let context = format!("{}, {}/{}", example.name, object.kind, object.name);
             if is_balancer || ["Ingress", "Job"].contains(&object.kind) {
-                waits += 1;
-                let own =
+                blocking += 1;
+                let workload =
                     objects.iter().find(|other| other.kind == "StatefulSet" && other.component == object.component);
-                // A broker may wait for its load balancer, and that for a Pod behind it.
-                let is_with_broker =
-                    object.component.role() == Some(Role::Broker) && own.is_some_and(|own| wave(own) == wave(object));
-                assert!(wave(object) == last || is_with_broker, "{place} holds up wave {}", wave(object) + 1);
+                // A broker may wait for its load balancer, which may in turn wait for a backend Pod.
+                let is_with_broker = object.component.role() == Some(Role::Broker)
+                    && workload.is_some_and(|workload| wave(workload) == wave(object));
+                assert!(wave(object) == last || is_with_broker, "{context} blocks wave {}", wave(object) + 1);
             }
             for name in ["name", "serviceName", "serviceAccountName", "secretName"] {
                 let named = |other: &&&Rendered| object.text.contains(&format!(" {name}: {}\n", other.name));
@@ -187,94 +184,100 @@ fn argo_cd_starts_brokers_whatever_clients_and_people_wait_for() {
                     needed.contains(&other.kind) || (name == "serviceName" && other.kind == "Service")
                 };
                 for other in objects.iter().filter(is_needed).filter(named).filter(|other| other.name != object.name) {
-                    assert!(wave(other) <= wave(object), "{place} comes before {}/{}", other.kind, other.name);
+                    assert!(wave(other) <= wave(object), "{context} comes before {}/{}", other.kind, other.name);
                 }
             }
         }
     }
-    assert!(waits > 10, "{waits}");
+    assert!(blocking > 10, "{blocking}");
 }
 
 #[test]
-fn every_object_fits_its_kubernetes_type() {
+fn every_object_matches_its_kubernetes_schema() {
     for example in examples() {
         assert_eq!(example.smoke_test.objects.len(), 1);
         for object in example.manifests.objects.iter().chain(&example.smoke_test.objects) {
-            // The API server knows the types of others, which the scenario `apply` asks.
+            // The e2e scenario `apply` checks custom resources against a real API server.
             if ["monitoring.coreos.com/", "cert-manager.io/"].iter().any(|group| object.api_version.starts_with(group))
             {
                 continue;
             }
             assert!(schema::knows(object.api_version, object.kind), "{} is not checked", object.kind);
-            let found = schema::check(&read(&object.text));
-            assert!(found.is_empty(), "{}, {}/{}: {found:#?}", example.name, object.kind, object.name);
+            let errors = schema::check(&parse_object(&object.text));
+            assert!(errors.is_empty(), "{}, {}/{}: {errors:#?}", example.name, object.kind, object.name);
         }
     }
 }
 
-/// A fault that is planted into an object: the line that is replaced, by what, and where it must be found.
-struct Fault {
+/// A line to replace in a rendered object, with the code and field path of the expected diagnostic.
+struct Mutation {
     kind: &'static str,
     line: &'static str,
-    by: &'static str,
+    replacement: &'static str,
     code: &'static str,
     path: &'static str,
 }
 
-const FAULTS: [Fault; 5] = [
-    Fault {
+const MUTATIONS: [Mutation; 5] = [
+    Mutation {
         kind: "StatefulSet",
         line: "  podManagementPolicy: Parallel",
-        by: "  podManagmentPolicy: Parallel",
+        replacement: "  podManagmentPolicy: Parallel",
         code: "RMQ101",
         path: "spec.podManagmentPolicy",
     },
-    Fault {
+    Mutation {
         kind: "StatefulSet",
         line: "  replicas: 3",
-        by: "  replicas: three",
+        replacement: "  replicas: three",
         code: "RMQ102",
         path: "spec.replicas",
     },
-    Fault {
+    Mutation {
         kind: "StatefulSet",
         line: "        imagePullPolicy: IfNotPresent",
-        by: "        pullPolicy: IfNotPresent",
+        replacement: "        pullPolicy: IfNotPresent",
         code: "RMQ101",
         path: "spec.template.spec.containers[0].pullPolicy",
     },
-    Fault {
+    Mutation {
         kind: "Service",
         line: "  publishNotReadyAddresses: true",
-        by: "  publishNotReadyAddresses: \"true\"",
+        replacement: "  publishNotReadyAddresses: \"true\"",
         code: "RMQ102",
         path: "spec.publishNotReadyAddresses",
     },
-    Fault { kind: "ConfigMap", line: "data:", by: "data:\n  port: 9876", code: "RMQ102", path: "data.port" },
+    Mutation {
+        kind: "ConfigMap",
+        line: "data:",
+        replacement: "data:\n  port: 9876",
+        code: "RMQ102",
+        path: "data.port",
+    },
 ];
 
 #[test]
-fn a_planted_fault_is_found_at_its_place() {
-    let manifests = render_sound("");
-    for fault in FAULTS {
-        let object = manifests.objects.iter().find(|object| object.kind == fault.kind).unwrap();
+fn an_injected_schema_error_is_reported_at_its_location() {
+    let manifests = render_valid("");
+    for mutation in MUTATIONS {
+        let object = manifests.objects.iter().find(|object| object.kind == mutation.kind).unwrap();
         let position =
-            object.text.lines().position(|line| line == fault.line).unwrap_or_else(|| panic!("{}", fault.line));
-        let line = position + fault.by.matches('\n').count() + 1;
-        let text = object.text.replacen(&format!("\n{}\n", fault.line), &format!("\n{}\n", fault.by), 1);
-        let found = schema::check(&read(&text));
-        let found: Vec<_> = found.iter().collect();
-        assert_eq!(found.len(), 1, "{}: {found:#?}", fault.path);
-        assert_eq!(found[0].code.to_string(), fault.code, "{}", fault.path);
-        assert_eq!(found[0].path.as_deref(), Some(fault.path));
-        let before = text.get(..found[0].location.unwrap().span.start as usize).unwrap();
-        assert_eq!(before.matches('\n').count() + 1, line, "{}", fault.path);
+            object.text.lines().position(|line| line == mutation.line).unwrap_or_else(|| panic!("{}", mutation.line));
+        let line = position + mutation.replacement.matches('\n').count() + 1;
+        let text = object.text.replacen(&format!("\n{}\n", mutation.line), &format!("\n{}\n", mutation.replacement), 1);
+        let errors = schema::check(&parse_object(&text));
+        let errors: Vec<_> = errors.iter().collect();
+        assert_eq!(errors.len(), 1, "{}: {errors:#?}", mutation.path);
+        assert_eq!(errors[0].code.to_string(), mutation.code, "{}", mutation.path);
+        assert_eq!(errors[0].path.as_deref(), Some(mutation.path));
+        let before = text.get(..errors[0].location.unwrap().span.start as usize).unwrap();
+        assert_eq!(before.matches('\n').count() + 1, line, "{}", mutation.path);
     }
 }
 
-/// From 5.4 on a proxy drops a key whose case differs, without a word.
+/// Since RocketMQ 5.4, the proxy silently ignores a key whose case differs.
 #[test]
-fn every_setting_of_a_proxy_is_a_key_of_rocketmq() {
+fn every_proxy_setting_is_a_known_rocketmq_key() {
     use rmq::rocketmq::{Version, keys};
     let golden =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/proxies.yaml")).unwrap();

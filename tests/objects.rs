@@ -1,53 +1,51 @@
-//! What rendered objects must hold so that others take them: platforms, ExternalDNS, proxies, the scripts in Pods.
+//! What rendered objects must contain for other software: OpenShift, ExternalDNS, Argo CD, proxies and Pod scripts.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::panic, reason = "a test fails by a panic")]
-
-mod rendering;
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::panic, reason = "tests fail by panicking")]
 
 use std::path::Path;
 use std::process::Command;
 
-use rendering::{read, render_only, render_sound, sound};
 use rmq::render::Rendered;
 use rmq::yaml::{Node, Value};
+use support::render::{expect_manifests, parse_object, render_only, render_valid};
 
-fn one<'a>(objects: &'a [Rendered], kind: &str, name: &str) -> &'a Rendered {
+fn find_object<'a>(objects: &'a [Rendered], kind: &str, name: &str) -> &'a Rendered {
     let found = objects.iter().find(|object| object.kind == kind && object.name == name);
     found.unwrap_or_else(|| panic!("no {kind}/{name}"))
 }
 
 /// Returns the names of all keys in a tree.
-fn keys(node: &Node, found: &mut Vec<String>) {
+fn collect_keys(node: &Node, names: &mut Vec<String>) {
     match &node.value {
         Value::Mapping(entries) => entries.iter().for_each(|entry| {
-            found.push(entry.key.clone());
-            keys(&entry.value, found);
+            names.push(entry.key.clone());
+            collect_keys(&entry.value, names);
         }),
-        Value::Sequence(items) => items.iter().for_each(|item| keys(item, found)),
+        Value::Sequence(items) => items.iter().for_each(|item| collect_keys(item, names)),
         _ => {}
     }
 }
 
 #[test]
-fn no_pod_asks_for_ids_where_the_platform_gives_them() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
+fn no_pod_sets_user_or_group_ids_without_fixed_ids() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
     let mut pods = 0;
-    for entry in std::fs::read_dir(folder).unwrap() {
+    for entry in std::fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         let values = std::fs::read_to_string(&path).unwrap() + "\npodSecurity: {fixedIds: false}\n";
-        let smoke_test = sound(render_only(&values, &["smoke-test".to_owned()]));
-        for object in render_sound(&values).objects.iter().chain(&smoke_test.objects) {
+        let smoke_test = expect_manifests(render_only(&values, &["smoke-test".to_owned()]));
+        for object in render_valid(&values).objects.iter().chain(&smoke_test.objects) {
             let mut names = Vec::new();
-            keys(&read(&object.text), &mut names);
-            let place = format!("{}, {}/{}", path.display(), object.kind, object.name);
+            collect_keys(&parse_object(&object.text), &mut names);
+            let context = format!("{}, {}/{}", path.display(), object.kind, object.name);
             for name in ["runAsUser", "runAsGroup", "fsGroup"] {
-                assert!(!names.iter().any(|key| key == name), "{place}: {name}");
+                assert!(!names.iter().any(|key| key == name), "{context}: {name}");
             }
-            // The image keeps RocketMQ in a home that only its own group may enter.
+            // The image installs RocketMQ in a home directory that only its group can read.
             let is_pod = names.iter().any(|key| key == "containers");
-            assert_eq!(object.text.contains("        supplementalGroups:\n        - 3000\n"), is_pod, "{place}");
-            assert_eq!(names.iter().any(|key| key == "runAsNonRoot"), is_pod, "{place}");
+            assert_eq!(object.text.contains("        supplementalGroups:\n        - 3000\n"), is_pod, "{context}");
+            assert_eq!(names.iter().any(|key| key == "runAsNonRoot"), is_pod, "{context}");
             pods += usize::from(is_pod);
         }
     }
@@ -55,78 +53,78 @@ fn no_pod_asks_for_ids_where_the_platform_gives_them() {
 }
 
 #[test]
-fn every_external_dns_reads_the_name_of_a_load_balancer() {
-    let own = "external: {type: loadBalancer, domain: mq.example.com}\n";
-    let chosen = "external:\n  type: loadBalancer\n  domain: mq.example.com\n  loadBalancer:\n    annotations:\n      external-dns.alpha.kubernetes.io/hostname: all.example.com\n";
-    for (values, want) in [(own, "rocketmq-broker-0.mq.example.com"), (chosen, "all.example.com")] {
-        let manifests = render_sound(values);
-        let service = read(&one(&manifests.objects, "Service", "rocketmq-broker-0").text);
+fn load_balancers_get_both_external_dns_annotations() {
+    let default = "external: {type: loadBalancer, domain: mq.example.com}\n";
+    let overridden = "external:\n  type: loadBalancer\n  domain: mq.example.com\n  loadBalancer:\n    annotations:\n      external-dns.alpha.kubernetes.io/hostname: all.example.com\n";
+    for (values, expected) in [(default, "rocketmq-broker-0.mq.example.com"), (overridden, "all.example.com")] {
+        let manifests = render_valid(values);
+        let service = parse_object(&find_object(&manifests.objects, "Service", "rocketmq-broker-0").text);
         let annotations = service.get("metadata").and_then(|meta| meta.get("annotations")).unwrap();
         for prefix in ["external-dns.kubernetes.io", "external-dns.alpha.kubernetes.io"] {
             let name = annotations.get(&format!("{prefix}/hostname")).and_then(Node::as_str);
-            assert_eq!(name, Some(want), "{prefix}");
+            assert_eq!(name, Some(expected), "{prefix}");
         }
     }
 }
 
 #[test]
-fn argo_cd_asks_before_it_deletes_brokers() {
-    let asks = |values: &str, set: &str| {
-        let manifests = render_sound(values);
-        let object = read(&one(&manifests.objects, "StatefulSet", set).text);
-        let of_pods = object.get("spec").and_then(|spec| spec.get("template")).unwrap();
+fn argo_cd_needs_confirmation_to_prune_brokers() {
+    let sync_options = |values: &str, set: &str| {
+        let manifests = render_valid(values);
+        let object = parse_object(&find_object(&manifests.objects, "StatefulSet", set).text);
+        let template = object.get("spec").and_then(|spec| spec.get("template")).unwrap();
         let mut names = Vec::new();
-        keys(of_pods, &mut names);
+        collect_keys(template, &mut names);
         assert!(!names.iter().any(|name| name.starts_with("argocd")), "{set} would restart its Pods");
         let annotations = object.get("metadata").and_then(|meta| meta.get("annotations"))?;
         annotations.get("argocd.argoproj.io/sync-options").and_then(Node::as_str).map(str::to_owned)
     };
-    let chosen = "broker: {annotations: {argocd.argoproj.io/sync-options: Prune=false}}\n";
-    assert_eq!(asks("broker: {groups: 2}\n", "rocketmq-broker-g1").as_deref(), Some("Prune=confirm"));
-    assert_eq!(asks(chosen, "rocketmq-broker").as_deref(), Some("Prune=false"));
-    assert_eq!(asks("", "rocketmq-controller"), None);
+    let overridden = "broker: {annotations: {argocd.argoproj.io/sync-options: Prune=false}}\n";
+    assert_eq!(sync_options("broker: {groups: 2}\n", "rocketmq-broker-g1").as_deref(), Some("Prune=confirm"));
+    assert_eq!(sync_options(overridden, "rocketmq-broker").as_deref(), Some("Prune=false"));
+    assert_eq!(sync_options("", "rocketmq-controller"), None);
 }
 
 #[test]
-fn proxies_take_what_brokers_take() {
-    for (config, want) in [
+fn proxies_use_the_max_message_size_of_the_brokers() {
+    for (config, expected) in [
         ("", None),
         ("broker: {config: {maxMessageSize: 8388608}}\n", Some("8388608")),
         ("broker: {config: {maxMessageSize: 5000000}, configUnchecked: {maxMessageSize: 9000000}}\n", Some("9000000")),
     ] {
-        let manifests = render_sound(&format!("proxy: {{enabled: true}}\n{config}"));
-        let text = &one(&manifests.objects, "ConfigMap", "rocketmq-proxy-config-v2").text;
+        let manifests = render_valid(&format!("proxy: {{enabled: true}}\n{config}"));
+        let text = &find_object(&manifests.objects, "ConfigMap", "rocketmq-proxy-config-v2").text;
         let line = text.lines().find_map(|line| line.trim().strip_prefix("\"maxMessageSize\": "));
-        assert_eq!(line.map(|value| value.trim_end_matches(',')), want);
+        assert_eq!(line.map(|value| value.trim_end_matches(',')), expected);
     }
 }
 
-/// Runs the script that a Pod runs first, with its folders below one of ours.
+/// Runs the Pod's startup script, with its directories moved below a temporary directory.
 #[test]
 #[cfg(unix)]
-fn lines_of_a_secret_stand_behind_those_of_the_config_map() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("config-secret");
+fn config_lines_from_a_secret_follow_those_from_the_config_map() {
+    let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join("config-secret");
     let text = include_str!("../templates/config-secret.sh");
     let script = ["/run/rocketmq", "/etc/rocketmq", "/secrets"].iter().fold(text.to_owned(), |script, path| {
-        std::fs::create_dir_all(folder.join(path.trim_start_matches('/'))).unwrap();
-        script.replace(path, &format!("{}{path}", folder.display()))
+        std::fs::create_dir_all(dir.join(path.trim_start_matches('/'))).unwrap();
+        script.replace(path, &format!("{}{path}", dir.display()))
     });
-    std::fs::write(folder.join("etc/rocketmq/mq-broker-0.conf"), "listenPort=10911\nauditUser=a\n").unwrap();
-    std::fs::write(folder.join("secrets/broker.conf"), "auditPassword=$HOME \\ x").unwrap();
-    // A Pod that starts again finds what the first run has left.
+    std::fs::write(dir.join("etc/rocketmq/mq-broker-0.conf"), "listenPort=10911\nauditUser=a\n").unwrap();
+    std::fs::write(dir.join("secrets/broker.conf"), "auditPassword=$HOME \\ x").unwrap();
+    // A restarted container finds the files of the first run.
     for _ in 0..2 {
         let run = Command::new("bash").args(["-c", &script]).env("POD_NAME", "mq-broker-0").output().unwrap();
         assert!(run.status.success(), "{run:?}");
-        let joined = std::fs::read_to_string(folder.join("run/rocketmq/mq-broker-0.conf")).unwrap();
+        let joined = std::fs::read_to_string(dir.join("run/rocketmq/mq-broker-0.conf")).unwrap();
         assert_eq!(joined, "listenPort=10911\nauditUser=a\nauditPassword=$HOME \\ x");
     }
 }
 
 #[test]
-fn no_name_server_lets_clients_wait_for_ever() {
+fn need_wait_for_service_is_set_only_where_the_wait_ends() {
     for (version, waits) in [("5.2.0", false), ("5.3.1", false), ("5.5.0", true)] {
-        let rendered = render_sound(&format!("version: {version}\n"));
-        let config = one(&rendered.objects, "ConfigMap", "rocketmq-namesrv-config");
+        let rendered = render_valid(&format!("version: {version}\n"));
+        let config = find_object(&rendered.objects, "ConfigMap", "rocketmq-namesrv-config");
         assert_eq!(config.text.contains("needWaitForService=true"), waits, "{version}");
     }
 }

@@ -1,17 +1,17 @@
 //! What the rendered objects guarantee when disks fill, JVMs crash, nodes are busy or drained, and a test is repeated.
 
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
-mod rendering;
-
-use rendering::{read, render, render_only, render_sound, sound};
 use serde_json::{Value, json};
+use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 
 /// Returns the objects of one kind, including the smoke test.
 fn objects(values: &str, kind: &str) -> Vec<Value> {
-    let smoke_test = sound(render_only(values, &["smoke-test".to_owned()]));
-    let all = render_sound(values).objects.into_iter().chain(smoke_test.objects);
-    all.filter(|object| object.kind == kind).map(|object| serde_json::to_value(read(&object.text)).unwrap()).collect()
+    let smoke_test = expect_manifests(render_only(values, &["smoke-test".to_owned()]));
+    let all = render_valid(values).objects.into_iter().chain(smoke_test.objects);
+    all.filter(|object| object.kind == kind)
+        .map(|object| serde_json::to_value(parse_object(&object.text)).unwrap())
+        .collect()
 }
 
 fn component(object: &Value) -> &str {
@@ -49,8 +49,8 @@ fn timer_messages_are_retried_where_the_version_can() {
 fn only_versions_with_a_timer_and_without_the_retry_key_get_a_warning() {
     for (version, expected) in [("4.9.7", false), ("5.0.0", true), ("5.3.1", true), ("5.3.2", false), ("5.5.0", false)]
     {
-        let found = render(&format!("{{mode: standalone, version: {version}}}")).diagnostics;
-        assert_eq!(found.iter().any(|finding| finding.code.number == 607), expected, "{version}");
+        let diagnostics = render(&format!("{{mode: standalone, version: {version}}}")).diagnostics;
+        assert_eq!(diagnostics.iter().any(|finding| finding.code.number == 607), expected, "{version}");
     }
 }
 

@@ -1,7 +1,7 @@
-//! The `include` list of Cargo.toml holds every file that the build reads.
+//! The `include` list of Cargo.toml covers every file that the build reads.
 
 #![cfg(feature = "cli")]
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 
 use std::path::Path;
 use std::process::Command;

@@ -1,6 +1,6 @@
-//! What a client needs where it runs, for every kind of exposure: the table of docs/addresses.md, by hand.
+//! How a client reaches the brokers, for each client location and type of exposure: the table in docs/addresses.md.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Reach, Resolver, Verdict};
@@ -28,13 +28,13 @@ fn reach(values: &str, position: Position) -> Reach {
     pipeline::access(&sources, &[Input::File(source)], &release).value.unwrap().reach(position)
 }
 
-/// Returns what resolves the name of broker 1 there, and what it leads to; nothing where it needs no name.
+/// Returns the name of broker 1, its target and its resolver, or `None` if the client needs no name.
 fn broker_name(reach: &Reach) -> Option<(&str, &str, Resolver)> {
     let name = reach.names.iter().find(|name| name.name.starts_with("rocketmq-broker-1"))?;
     Some((&name.name, &name.leads_to, name.by))
 }
 
-/// Returns where broker 1 is dialled.
+/// Returns the host and port at which the client connects to broker 1.
 fn broker_host(reach: &Reach) -> Option<(&str, u32)> {
     let broker = reach.connections.iter().find(|connection| connection.pod == "rocketmq-broker-1")?;
     Some((&broker.host, broker.port))
@@ -43,7 +43,7 @@ fn broker_host(reach: &Reach) -> Option<(&str, u32)> {
 const FQDN: &str = "rocketmq-broker-1.rocketmq-broker-headless.mq.svc.cluster.local";
 
 #[test]
-fn every_exposure_is_judged_at_every_position() {
+fn every_exposure_has_the_expected_verdict_for_every_client_location() {
     let pod = |port| Some((FQDN, port));
     let node = Some(("10.0.0.2", 30015));
     let fqdn = Some((FQDN, "rocketmq-broker-1", Resolver::ClusterDns));
@@ -79,8 +79,8 @@ fn every_exposure_is_judged_at_every_position() {
         assert_eq!(broker_host(&reach), host, "{values}{position:?}");
         assert_eq!(reach.remedy.is_some(), verdict != Works, "{values}{position:?}");
         assert_eq!(reach.remedy_zh.is_some(), reach.remedy.is_some(), "{values}{position:?}");
-        for sentence in [Some(reach.reason_zh), reach.remedy_zh].into_iter().flatten() {
-            assert!(!sentence.is_ascii(), "not in Chinese: {sentence}");
+        for text in [Some(reach.reason_zh), reach.remedy_zh].into_iter().flatten() {
+            assert!(!text.is_ascii(), "not in Chinese: {text}");
         }
     }
 }
@@ -101,7 +101,7 @@ fn name_servers_are_given_by_name_inside_and_by_address_outside() {
 }
 
 #[test]
-fn a_node_that_is_given_by_name_must_resolve_once() {
+fn a_node_with_a_dns_name_is_listed_once() {
     let values = "external: {type: nodePort}\nbroker: {groups: 2}\n".to_owned();
     let text = values.clone() + &NODES.replace("10.0.0.2", "b.example.com");
     let mut sources = Sources::new();

@@ -1,9 +1,9 @@
-use crate::call::rmq;
+use crate::rmq;
 
-const NAMES: [&str; 5] = ["addresses", "-f", "examples/three-nodes.yaml", "-n", "mq"];
+const BASE_ARGS: [&str; 5] = ["addresses", "-f", "examples/three-nodes.yaml", "-n", "mq"];
 
-fn with(words: &[&str]) -> String {
-    rmq(NAMES.iter().chain(words)).run().success()
+fn run(args: &[&str]) -> String {
+    rmq(BASE_ARGS.iter().chain(args)).run().success()
 }
 
 /// Returns the cells of each row below a title.
@@ -15,7 +15,7 @@ fn rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
 
 #[test]
 fn the_table_has_every_port_once() {
-    let table = with(&[]);
+    let table = run(&[]);
     assert!(
         table.starts_with("Inside the Kubernetes cluster, where these names end in .mq.svc.cluster.local:\n"),
         "{table}"
@@ -32,8 +32,8 @@ fn the_table_has_every_port_once() {
 }
 
 #[test]
-fn only_what_clients_outside_dial_is_tested() {
-    let table = with(&[]);
+fn connection_tests_cover_only_the_addresses_of_external_clients() {
+    let table = run(&[]);
     let tests: Vec<&str> = table.lines().filter_map(|line| line.strip_prefix("  nc -vz -w 3 ")).collect();
     assert_eq!(
         tests,
@@ -53,9 +53,9 @@ fn only_what_clients_outside_dial_is_tested() {
 }
 
 #[test]
-fn csv_and_json_say_the_same() {
-    let csv = with(&["-o", "csv"]);
-    let json: serde_json::Value = serde_json::from_str(&with(&["-o", "json"])).unwrap();
+fn csv_and_json_list_the_same_addresses() {
+    let csv = run(&["-o", "csv"]);
+    let json: serde_json::Value = serde_json::from_str(&run(&["-o", "json"])).unwrap();
     let addresses = json["addresses"].as_array().unwrap();
     assert_eq!(csv.lines().count(), addresses.len() + 1);
     for (line, address) in csv.lines().skip(1).zip(addresses) {
@@ -66,14 +66,14 @@ fn csv_and_json_say_the_same() {
     assert!(csv.contains(",\"clients, brokers, console\","), "{csv}");
 }
 
-/// Brokers dial each other at the nodes where these are advertised, so their second port is opened there.
+/// Brokers connect to each other through the advertised node addresses, so the VIP port is opened on the nodes too.
 #[test]
-fn firewalld_opens_what_is_dialled_at_each_node() {
+fn firewalld_opens_the_ports_in_use_on_each_node() {
     let ports = |text: &str| -> Vec<String> {
         let port = |line: &str| Some(line.split_once("--add-port=")?.1.split_once('/')?.0.to_owned());
         text.lines().filter_map(port).collect()
     };
-    let by_name = with(&["-o", "firewalld"]);
+    let by_name = run(&["-o", "firewalld"]);
     assert_eq!(ports(&by_name), ["29870", "30011", "28080", "29871", "30015", "29872", "30019"]);
     let by_address = rmq(["addresses", "-f", "examples/by-address.yaml", "-o", "firewalld"]).run().success();
     let with_vip = ["30001", "30011", "30009", "30002", "30015", "30013", "30003", "30019", "30017"];
@@ -84,35 +84,35 @@ fn firewalld_opens_what_is_dialled_at_each_node() {
 }
 
 #[test]
-fn a_position_is_told_what_it_needs() {
-    let outside = with(&["--from", "outside"]);
+fn from_prints_what_a_client_location_needs() {
+    let outside = run(&["--from", "outside"]);
     assert!(outside.starts_with("Clients outside: works once the names resolve\n"), "{outside}");
     assert!(outside.contains("\n  192.168.1.176:29870;192.168.1.177:29871;192.168.1.178:29872\n"), "{outside}");
     assert!(outside.contains("  rocketmq-broker-2 -> 192.168.1.178, by the hosts file"), "{outside}");
-    let never = rmq(["addresses", "--from", "outside"]).run().success();
+    let unreachable = rmq(["addresses", "--from", "outside"]).run().success();
     assert!(
-        never.starts_with("Clients outside: cannot work\n") && never.contains("external.type: nodePort"),
-        "{never}"
+        unreachable.starts_with("Clients outside: cannot work\n") && unreachable.contains("external.type: nodePort"),
+        "{unreachable}"
     );
-    rmq(NAMES.iter().chain(&["--from", "outside", "-o", "csv"])).run().failure();
-    rmq(NAMES.iter().chain(&["--from", "moon"])).run().failure();
+    rmq(BASE_ARGS.iter().chain(&["--from", "outside", "-o", "csv"])).run().failure();
+    rmq(BASE_ARGS.iter().chain(&["--from", "moon"])).run().failure();
 }
 
-/// Name servers share a load balancer, and nobody can log in to it.
+/// The name servers share one load balancer. It is not a node, so it gets no firewalld commands.
 #[test]
-fn load_balancers_are_no_nodes() {
+fn load_balancers_are_not_treated_as_nodes() {
     let example = ["addresses", "-f", "examples/load-balancers.yaml"];
-    let with = |more: &[&str]| rmq(example.iter().chain(more)).run().success();
-    assert_eq!(with(&["--from", "outside"]).matches("192.168.1.241:9876").count(), 2);
-    assert_eq!(with(&[]).matches("192.168.1.241 9876").count(), 1);
-    assert!(with(&["-o", "firewalld"]).starts_with("# no node has a port to open"));
+    let run = |more: &[&str]| rmq(example.iter().chain(more)).run().success();
+    assert_eq!(run(&["--from", "outside"]).matches("192.168.1.241:9876").count(), 2);
+    assert_eq!(run(&[]).matches("192.168.1.241 9876").count(), 1);
+    assert!(run(&["-o", "firewalld"]).starts_with("# no node has a port to open"));
     let unknown = rmq(["addresses", "--set", "external.type=loadBalancer", "--from", "outside"]).run().success();
     assert!(unknown.starts_with("Clients outside: cannot work\n"), "{unknown}");
 }
 
-/// Replicas copy from node to node there, so a firewall must know that port too.
+/// With the host network, replication traffic goes from node to node, so the firewall must allow the HA port.
 #[test]
-fn brokers_on_the_host_network_copy_between_nodes() {
+fn firewalld_opens_the_replication_port_on_the_host_network() {
     let lines = rmq(["addresses", "-f", "examples/host-network.yaml", "-o", "firewalld"]).run().success();
     assert_eq!(lines.matches("--add-port=10912/tcp").count(), 3, "{lines}");
 }

@@ -1,24 +1,25 @@
-use crate::call::{Call, rmq};
-use crate::folder::Folder;
+use support::{Invocation, TempDir};
 
-/// The languages whose programs speak gRPC, which needs proxies.
+use crate::rmq;
+
+/// The languages whose clients use gRPC, which needs proxies.
 const GRPC: [&str; 4] = ["java-grpc", "go-grpc", "python", "node"];
 
-fn client(words: &[&str]) -> Call {
-    let is_grpc = words.iter().any(|word| GRPC.contains(word));
+fn client(args: &[&str]) -> Invocation {
+    let is_grpc = args.iter().any(|word| GRPC.contains(word));
     let example = if is_grpc { "examples/proxies.yaml" } else { "examples/three-nodes.yaml" };
-    rmq(["client", "-f", example, "-n", "mq"].iter().chain(words))
+    rmq(["client", "-f", example, "-n", "mq"].iter().chain(args))
 }
 
-/// Returns the lines in which two texts of one length differ.
-fn differences<'a>(one: &'a str, other: &'a str) -> Vec<&'a str> {
-    let has = |text: &str, line: &str| text.lines().any(|known| known == line);
-    let of_one = one.lines().filter(|line| !has(other, line));
-    of_one.chain(other.lines().filter(|line| !has(one, line))).collect()
+/// Returns the lines that occur in only one of the two texts.
+fn differences<'a>(left: &'a str, right: &'a str) -> Vec<&'a str> {
+    let has = |text: &str, line: &str| text.lines().any(|candidate| candidate == line);
+    let only_left = left.lines().filter(|line| !has(right, line));
+    only_left.chain(right.lines().filter(|line| !has(left, line))).collect()
 }
 
 #[test]
-fn all_files_of_a_language_are_printed_each_behind_its_name() {
+fn all_files_of_a_language_are_printed_with_a_header() {
     for (language, names) in [
         ("java", &["pom.xml", "Client.java"][..]),
         ("spring", &["pom.xml", "application.yml", "Application.java"]),
@@ -29,11 +30,12 @@ fn all_files_of_a_language_are_printed_each_behind_its_name() {
         ("node", &["package.json", "package-lock.json", "client.js"]),
     ] {
         let all = client(&["--lang", language, "--from", "outside"]).run().success();
-        let heads: Vec<&str> = all.lines().filter_map(|line| line.strip_prefix("==> ")?.strip_suffix(" <==")).collect();
-        assert_eq!(heads, names);
+        let headers: Vec<&str> =
+            all.lines().filter_map(|line| line.strip_prefix("==> ")?.strip_suffix(" <==")).collect();
+        assert_eq!(headers, names);
         for name in names {
-            let one = client(&["--lang", language, "--from", "outside", "--file", name]).run().success();
-            assert!(all.contains(&format!("==> {name} <==\n{one}\n")), "{language} {name}");
+            let file = client(&["--lang", language, "--from", "outside", "--file", name]).run().success();
+            assert!(all.contains(&format!("==> {name} <==\n{file}\n")), "{language} {name}");
         }
     }
     let stderr = client(&["--lang", "go", "--from", "outside", "--file", "main.c"]).run().failure();
@@ -41,7 +43,7 @@ fn all_files_of_a_language_are_printed_each_behind_its_name() {
 }
 
 #[test]
-fn each_position_has_its_name_servers() {
+fn each_client_location_gets_its_name_server_addresses() {
     let main = |from| client(&["--lang", "go", "--from", from, "--file", "main.go"]).run().success();
     let (inside, other, outside) = (main("same-namespace"), main("other-namespace"), main("outside"));
     assert!(outside.contains("\t\"192.168.1.178:29872\",\n"), "{outside}");
@@ -55,9 +57,9 @@ fn each_position_has_its_name_servers() {
     assert!(without_topics.contains("updateTopic -c DefaultCluster -t my-topic"), "{without_topics}");
 }
 
-/// What a test compiles at one position is then compiled for all of them.
+/// So compiling a program for one client location covers all locations.
 #[test]
-fn positions_differ_in_comments_and_addresses_alone() {
+fn client_locations_differ_only_in_comments_and_addresses() {
     for (language, file) in [
         ("java", "Client.java"),
         ("spring", "application.yml"),
@@ -70,9 +72,9 @@ fn positions_differ_in_comments_and_addresses_alone() {
     ] {
         let print = |from| client(&["--lang", language, "--from", from, "--file", file]).run().success();
         let (inside, outside) = (print("same-namespace"), print("outside"));
-        let found = differences(&inside, &outside);
-        assert!(!found.is_empty(), "{file}");
-        for line in found {
+        let differing = differences(&inside, &outside);
+        assert!(!differing.is_empty(), "{file}");
+        for line in differing {
             let line = line.trim_start();
             let is_literal = line.starts_with('"') && line.trim_end_matches(',').ends_with('"');
             let is_list = line.to_lowercase().contains("proxies = \"");
@@ -83,28 +85,27 @@ fn positions_differ_in_comments_and_addresses_alone() {
 }
 
 #[test]
-fn the_files_of_a_program_go_into_a_folder_once() {
-    let folder = Folder::new();
-    let path = folder.path().join("client");
-    let words = ["--lang", "go", "--from", "outside", "--output-dir", path.to_str().unwrap()];
-    assert_eq!(client(&words).run().success(), "");
-    assert_eq!(client(&words).run().success(), "", "the same files are no reason to fail");
+fn output_dir_is_idempotent_and_never_overwrites_a_changed_file() {
+    let dir = TempDir::new();
+    let path = dir.path().join("client");
+    let args = ["--lang", "go", "--from", "outside", "--output-dir", path.to_str().unwrap()];
+    assert_eq!(client(&args).run().success(), "");
+    assert_eq!(client(&args).run().success(), "", "identical files are not an error");
     std::fs::write(path.join("main.go"), "package main\n").unwrap();
     std::fs::remove_file(path.join("go.sum")).unwrap();
-    let stderr = client(&words).run().failure();
+    let stderr = client(&args).run().failure();
     assert!(stderr.contains("main.go") && stderr.contains("differs"), "{stderr}");
     assert!(!path.join("go.sum").exists(), "all files are written, or none");
     assert_eq!(std::fs::read_to_string(path.join("main.go")).unwrap(), "package main\n");
 }
 
 #[test]
-fn a_position_out_of_reach_is_refused_with_the_way_out() {
+fn an_unreachable_client_location_is_rejected_with_help() {
     let stderr = rmq(["client", "--lang", "java", "--from", "outside"]).run().failure();
     assert!(stderr.contains("RMQ060") && stderr.contains("external.type: nodePort"), "{stderr}");
     assert!(rmq(["client", "--lang", "java", "--from", "other-namespace"]).run().code == 0);
-    for words in
-        [&["--lang", "cobol", "--from", "same-namespace"][..], &["--lang", "go"], &["--from", "same-namespace"]]
+    for args in [&["--lang", "cobol", "--from", "same-namespace"][..], &["--lang", "go"], &["--from", "same-namespace"]]
     {
-        client(words).run().failure();
+        client(args).run().failure();
     }
 }

@@ -1,14 +1,14 @@
 use insta::assert_snapshot;
 
-use crate::call::rmq;
+use crate::rmq;
 
-fn complete(words: &[&str]) -> String {
-    rmq([&["__complete"], words].concat()).run().success()
+fn complete(args: &[&str]) -> String {
+    rmq([&["__complete"], args].concat()).run().success()
 }
 
 #[test]
 fn every_shell_has_a_script() {
-    for (shell, sign) in [
+    for (shell, marker) in [
         ("bash", "complete -F _rmq"),
         ("zsh", "#compdef rmq"),
         ("fish", "complete -c rmq"),
@@ -16,12 +16,12 @@ fn every_shell_has_a_script() {
         ("kubectl", "exec kubectl rmq __complete \"$@\""),
     ] {
         let script = rmq(["completion", shell]).run().success();
-        assert!(script.contains(sign), "{shell}: {script}");
+        assert!(script.contains(marker), "{shell}: {script}");
     }
 }
 
 #[test]
-fn kubectl_is_answered_in_the_form_of_cobra() {
+fn completion_for_kubectl_uses_the_cobra_protocol() {
     assert_snapshot!(complete(&["re"]), @r"
     render	Print the manifests of a RocketMQ cluster
     :4
@@ -43,7 +43,7 @@ fn kubectl_is_answered_in_the_form_of_cobra() {
     broker
     :4
     ");
-    for (words, want) in [
+    for (args, expected) in [
         (&["render", "-f", ""][..], ":0\n"),
         (&["render", "-q", "--values", "v"], ":0\n"),
         (&["init", ""], ":0\n"),
@@ -54,7 +54,7 @@ fn kubectl_is_answered_in_the_form_of_cobra() {
         (&["render", "--output=n"], "name\n:4\n"),
         (&["render", "-o=n"], "name\n:4\n"),
     ] {
-        assert_eq!(complete(words), want, "{words:?}");
+        assert_eq!(complete(args), expected, "{args:?}");
     }
     assert!(complete(&[""]).contains("version\t"));
     assert!(complete(&[]).ends_with(":4\n"));

@@ -1,19 +1,21 @@
-use crate::call::rmq;
+use support::Invocation;
+
+use crate::rmq;
 
 const VALUES: [&str; 4] = ["-f", "examples/three-nodes.yaml", "-n", "mq"];
 
-fn coredns(words: &[&str]) -> crate::call::Call {
-    rmq(["coredns"].iter().chain(words).chain(&VALUES))
+fn coredns(args: &[&str]) -> Invocation {
+    rmq(["coredns"].iter().chain(args).chain(&VALUES))
 }
 
-/// Returns the lines that are no comments.
+/// Returns the text without its comment lines.
 fn lines(text: &str) -> String {
     text.lines().filter(|line| !line.starts_with('#')).flat_map(|line| [line, "\n"]).collect()
 }
 
 #[test]
-fn hosts_is_one_block_that_asks_further_for_other_names() {
-    let want = "\
+fn hosts_prints_one_block_with_fallthrough() {
+    let expected = "\
 hosts {
     192.168.1.176 rocketmq-namesrv-0
     192.168.1.177 rocketmq-namesrv-1
@@ -25,11 +27,11 @@ hosts {
     fallthrough
 }
 ";
-    assert_eq!(lines(&coredns(&["hosts"]).run().success()), want);
+    assert_eq!(lines(&coredns(&["hosts"]).run().success()), expected);
 }
 
 #[test]
-fn a_zone_is_the_domain_or_every_name_by_itself() {
+fn a_zone_covers_the_domain_or_else_each_name() {
     let domain = coredns(&["zone", "--port", "8053", "--set", "external.domain=mq.example.com"]).run().success();
     assert!(lines(&domain).starts_with("mq.example.com:8053 {\n    errors\n    cache 30\n    hosts {\n"), "{domain}");
     assert!(domain.contains("        192.168.1.177 rocketmq-broker-1.mq.example.com\n"), "{domain}");
@@ -40,14 +42,14 @@ fn a_zone_is_the_domain_or_every_name_by_itself() {
 }
 
 #[test]
-fn rewrite_leads_names_to_services() {
+fn rewrite_maps_names_to_services() {
     let text = lines(&coredns(&["rewrite", "--set", "nodes[0].address=node1.example.com"]).run().success());
     let line = "rewrite name exact rocketmq-broker-2 rocketmq-broker-2.mq.svc.cluster.local answer auto\n";
     assert!(text.ends_with(line) && text.lines().count() == 6, "{text}");
 }
 
 #[test]
-fn without_names_there_is_nothing_to_tell() {
+fn values_that_advertise_no_names_are_rejected() {
     for strategy in ["hosts", "zone", "rewrite"] {
         let stderr = rmq(["coredns", strategy]).run().failure();
         assert!(stderr.contains("RMQ029"), "{stderr}");
@@ -55,9 +57,9 @@ fn without_names_there_is_nothing_to_tell() {
 }
 
 #[test]
-fn the_word_alone_lists_what_may_follow() {
-    let answer = rmq(["coredns"]).run();
-    assert!(answer.code == 2 && answer.stdout.is_empty() && answer.stderr.contains("  rewrite  "), "{}", answer.stderr);
+fn coredns_without_a_subcommand_lists_the_subcommands() {
+    let output = rmq(["coredns"]).run();
+    assert!(output.code == 2 && output.stdout.is_empty() && output.stderr.contains("  rewrite  "), "{}", output.stderr);
     assert!(rmq(["coredns", "host"]).run().failure().contains("similar subcommand exists: 'hosts'"));
     assert!(rmq(["coredns", "zone", "--help"]).run().success().contains("rmq coredns zone -f values.yaml -n mq"));
     assert!(rmq(["__complete", "coredns", "zo"]).run().success().starts_with("zone\t"));

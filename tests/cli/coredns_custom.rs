@@ -1,4 +1,4 @@
-//! `rmq coredns custom`. What each distribution gets stands in `tests/data/coredns/custom.txt`; after a wanted change:
+//! `rmq coredns custom`. `tests/data/coredns/custom.txt` has the expected output for each distribution. To update it:
 //! `RMQ_BLESS=1 cargo test --test cli`.
 
 use std::path::Path;
@@ -6,9 +6,9 @@ use std::path::Path;
 use rmq::clients::coredns::corefile::Corefile;
 use rmq::diagnostic::source::Sources;
 use rmq::k8s::documents;
+use support::{CommandOutput, Invocation, TempDir};
 
-use crate::call::{Answer, Call, rmq};
-use crate::folder::Folder;
+use crate::rmq;
 
 const VALUES: &str = "\
 external: {type: nodePort, advertise: name, domain: mq.example.com}
@@ -19,25 +19,25 @@ broker: {persistence: {type: local}}
 const DISTRIBUTIONS: [&str; 10] =
     ["kubeadm", "k3s", "rke2", "kubespray", "kubekey", "sealos", "ack", "tke", "aks", "eks"];
 
-fn custom(distribution: &str, words: &[&str]) -> Answer {
-    with(VALUES, distribution, words)
+fn custom(distribution: &str, args: &[&str]) -> CommandOutput {
+    custom_with_values(VALUES, distribution, args)
 }
 
-fn with(values: &str, distribution: &str, words: &[&str]) -> Answer {
-    let folder = Folder::new().with("values.yaml", values);
-    call(distribution, words).in_folder(folder.path()).run()
+fn custom_with_values(values: &str, distribution: &str, args: &[&str]) -> CommandOutput {
+    let dir = TempDir::new().with_file("values.yaml", values);
+    custom_command(distribution, args).current_dir(dir.path()).run()
 }
 
-fn call(distribution: &str, words: &[&str]) -> Call {
-    let own = ["coredns", "custom", "demo", "-n", "mq", "-f", "values.yaml", "--distribution", distribution];
-    rmq([&own, words].concat())
+fn custom_command(distribution: &str, args: &[&str]) -> Invocation {
+    let base = ["coredns", "custom", "demo", "-n", "mq", "-f", "values.yaml", "--distribution", distribution];
+    rmq([&base, args].concat())
 }
 
-/// Returns what is printed, with the comments on JSON, which go elsewhere.
-fn all(answer: &Answer) -> String {
-    assert_eq!(answer.code, 0, "{}", answer.stderr);
-    let beside = answer.stderr.lines().filter(|line| line.starts_with('#')).flat_map(|line| [line, "\n"]);
-    beside.chain([answer.stdout.as_str()]).collect()
+/// Returns stdout, preceded by the comment lines on stderr. JSON has no comments, so those are printed to stderr.
+fn output_with_comments(output: &CommandOutput) -> String {
+    assert_eq!(output.code, 0, "{}", output.stderr);
+    let comments = output.stderr.lines().filter(|line| line.starts_with('#')).flat_map(|line| [line, "\n"]);
+    comments.chain([output.stdout.as_str()]).collect()
 }
 
 #[test]
@@ -45,48 +45,52 @@ fn every_distribution_gets_what_it_supports() {
     let path = Path::new("tests/data/coredns/custom.txt");
     let mut cases = casebook::read(path).expect("the cases");
     for case in &mut cases {
-        let (distribution, words) = case.name.split_once(' ').unwrap_or((&case.name, ""));
-        case.text = all(&custom(distribution, &words.split_terminator(' ').collect::<Vec<_>>()));
+        let (distribution, args) = case.name.split_once(' ').unwrap_or((&case.name, ""));
+        case.text = output_with_comments(&custom(distribution, &args.split_terminator(' ').collect::<Vec<_>>()));
     }
-    casebook::hold(path, &cases);
+    casebook::assert_matches(path, &cases);
     for name in DISTRIBUTIONS.into_iter().flat_map(|name| [name.to_owned(), format!("{name} --nodelocaldns")]) {
         assert!(cases.iter().any(|case| case.name == name), "{name}");
     }
 }
 
-/// Returns every Corefile, or part of one, in what is printed.
+/// Returns every Corefile or Corefile fragment in the output.
 fn corefiles(text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let source = sources.add("custom", text);
-    let mut found = Vec::new();
+    let mut corefiles = Vec::new();
     for document in documents::split(source, text).expect("a stream") {
         let tree = document.read().expect("a document");
-        found.extend(tree.get("corefile").and_then(|text| text.as_str()).map(str::to_owned));
+        corefiles.extend(tree.get("corefile").and_then(|text| text.as_str()).map(str::to_owned));
         let Some(data) = tree.get("data").and_then(|data| data.as_mapping()) else { continue };
         for entry in data {
             let text = entry.value.as_str().expect("text").to_owned();
-            found.push(if entry.key.ends_with(".override") { format!(".:53 {{\n{text}}}\n") } else { text });
+            corefiles.push(if entry.key.ends_with(".override") { format!(".:53 {{\n{text}}}\n") } else { text });
         }
     }
-    found
+    corefiles
 }
 
 #[test]
-fn what_is_printed_reads_as_yaml_and_its_corefiles_as_corefiles() {
+fn the_output_is_valid_yaml_and_contains_valid_corefiles() {
     for distribution in DISTRIBUTIONS {
         for strategy in ["hosts", "zone", "rewrite"] {
-            for words in [&["--strategy", strategy][..], &["--strategy", strategy, "--nodelocaldns"]] {
-                let answer = custom(distribution, words);
-                if answer.code == 2 {
-                    assert!(answer.stdout.is_empty() && answer.stderr.contains("RMQ040"), "{}", answer.stderr);
+            for args in [&["--strategy", strategy][..], &["--strategy", strategy, "--nodelocaldns"]] {
+                let output = custom(distribution, args);
+                if output.code == 2 {
+                    assert!(output.stdout.is_empty() && output.stderr.contains("RMQ040"), "{}", output.stderr);
                     continue;
                 }
-                let found = corefiles(&answer.stdout);
-                assert!(answer.stdout.contains("demo-broker-2.mq.example.com"), "{}", answer.stdout);
-                for corefile in found {
-                    let read = Corefile::parse(&corefile).expect("a Corefile");
-                    let plugins: Vec<&str> =
-                        read.blocks.iter().flat_map(|block| &block.directives).map(|one| one.name.as_str()).collect();
+                let printed = corefiles(&output.stdout);
+                assert!(output.stdout.contains("demo-broker-2.mq.example.com"), "{}", output.stdout);
+                for corefile in printed {
+                    let parsed = Corefile::parse(&corefile).expect("a Corefile");
+                    let plugins: Vec<&str> = parsed
+                        .blocks
+                        .iter()
+                        .flat_map(|block| &block.directives)
+                        .map(|directive| directive.name.as_str())
+                        .collect();
                     let plugin = if strategy == "rewrite" { "rewrite" } else { "hosts" };
                     assert!(plugins.contains(&plugin), "{distribution}: {plugins:?}");
                 }
@@ -96,7 +100,7 @@ fn what_is_printed_reads_as_yaml_and_its_corefiles_as_corefiles() {
 }
 
 #[test]
-fn a_strategy_that_cannot_work_is_refused_with_those_that_can() {
+fn an_unsupported_strategy_is_rejected_with_the_alternatives() {
     for (distribution, strategy, help) in [
         ("k3s", "hosts", "take `--strategy zone` or `--strategy rewrite`"),
         ("kubespray", "zone", "take `--strategy hosts` or `--strategy rewrite`"),
@@ -104,44 +108,47 @@ fn a_strategy_that_cannot_work_is_refused_with_those_that_can() {
         ("ack", "hosts", "take `--strategy zone`"),
         ("ack", "rewrite", "take `--strategy zone`"),
     ] {
-        for answer in [
+        for output in [
             custom(distribution, &["--strategy", strategy]),
             custom(distribution, &["--set", &format!("dns.strategy={strategy}")]),
         ] {
-            assert!(answer.code == 2 && answer.stdout.is_empty(), "{}", answer.stdout);
-            assert!(answer.stderr.contains("error[RMQ040]") && answer.stderr.contains(help), "{}", answer.stderr);
+            assert!(output.code == 2 && output.stdout.is_empty(), "{}", output.stdout);
+            assert!(output.stderr.contains("error[RMQ040]") && output.stderr.contains(help), "{}", output.stderr);
         }
-        let by_call = custom(distribution, &["--set", &format!("dns.strategy={strategy}"), "--strategy", "zone"]);
-        assert_eq!(by_call.code == 2, distribution.starts_with("kube"), "the call has the last word");
+        let with_flag = custom(distribution, &["--set", &format!("dns.strategy={strategy}"), "--strategy", "zone"]);
+        assert_eq!(with_flag.code == 2, distribution.starts_with("kube"), "the flag overrides the values");
     }
 }
 
 #[test]
-fn the_values_choose_the_strategy_unless_the_call_does() {
+fn the_strategy_flag_overrides_the_values() {
     let values = format!("{VALUES}dns: {{strategy: rewrite}}\n");
     assert!(
-        with(&values, "k3s", &[]).stdout.contains("rmq-mq.demo.override: |\n    rewrite name exact demo-namesrv-0")
+        custom_with_values(&values, "k3s", &[])
+            .stdout
+            .contains("rmq-mq.demo.override: |\n    rewrite name exact demo-namesrv-0")
     );
-    assert!(with(&values, "k3s", &["--strategy", "zone"]).stdout.contains("rmq-mq.demo.server"));
-    let folder =
-        Folder::new().with("values.yaml", &values).with("Corefile", ".:53 {\n    kubernetes cluster.local\n}\n");
-    let merge = |words: &[&str]| {
-        let own = ["coredns", "merge", "demo", "-n", "mq", "-f", "values.yaml", "Corefile"];
-        rmq([&own, words].concat()).in_folder(folder.path()).run().success()
+    assert!(custom_with_values(&values, "k3s", &["--strategy", "zone"]).stdout.contains("rmq-mq.demo.server"));
+    let dir = TempDir::new()
+        .with_file("values.yaml", &values)
+        .with_file("Corefile", ".:53 {\n    kubernetes cluster.local\n}\n");
+    let merge = |args: &[&str]| {
+        let base = ["coredns", "merge", "demo", "-n", "mq", "-f", "values.yaml", "Corefile"];
+        rmq([&base, args].concat()).current_dir(dir.path()).run().success()
     };
     assert!(merge(&[]).contains("    rewrite name exact demo-broker-0.mq.example.com"));
     assert!(merge(&["--strategy", "hosts"]).contains("10.0.0.1 demo-broker-0.mq.example.com"));
 }
 
-/// Returns the codes of the findings on names.
-fn remarks(stderr: &str) -> Vec<&str> {
+/// Returns the codes of the findings about DNS names.
+fn dns_codes(stderr: &str) -> Vec<&str> {
     let codes = ["RMQ040", "RMQ041", "RMQ042", "RMQ043", "RMQ044"];
     codes.into_iter().filter(|code| stderr.contains(code)).collect()
 }
 
 #[test]
-fn what_may_surprise_is_said_once_and_where_it_is_true() {
-    for (distribution, words, want) in [
+fn dns_caveats_are_reported_only_where_they_apply() {
+    for (distribution, args, expected) in [
         ("k3s", &[][..], &["RMQ041"][..]),
         ("k3s", &["--nodelocaldns"], &[]),
         ("kubespray", &[], &[]),
@@ -161,10 +168,10 @@ fn what_may_surprise_is_said_once_and_where_it_is_true() {
             &[],
         ),
     ] {
-        let answer = custom(distribution, words);
-        assert_eq!(remarks(&answer.stderr), want, "{distribution} {words:?}\n{}", answer.stderr);
-        let is_refused = want.contains(&"RMQ042");
-        assert!((answer.code == 2) == is_refused && answer.stdout.is_empty() == is_refused, "{words:?}");
+        let output = custom(distribution, args);
+        assert_eq!(dns_codes(&output.stderr), expected, "{distribution} {args:?}\n{}", output.stderr);
+        let is_rejected = expected.contains(&"RMQ042");
+        assert!((output.code == 2) == is_rejected && output.stdout.is_empty() == is_rejected, "{args:?}");
     }
 }
 
@@ -182,14 +189,14 @@ cluster.local:53 {
 ";
 
 #[test]
-fn node_local_dns_cache_is_told_as_it_is_told_of_the_cluster_domain() {
-    let folder = Folder::new().with("values.yaml", VALUES).with("Corefile", NODE_LOCAL);
-    let merge = |words: &[&str]| {
-        let own = ["coredns", "merge", "demo", "-n", "mq", "-f", "values.yaml"];
-        rmq([&own, words].concat()).in_folder(folder.path())
+fn the_node_local_dns_block_copies_the_settings_of_the_cluster_domain() {
+    let dir = TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", NODE_LOCAL);
+    let merge = |args: &[&str]| {
+        let base = ["coredns", "merge", "demo", "-n", "mq", "-f", "values.yaml"];
+        rmq([&base, args].concat()).current_dir(dir.path())
     };
     let merged = merge(&["--nodelocaldns", "Corefile"]).run();
-    assert!(remarks(&merged.stderr).is_empty(), "{}", merged.stderr);
+    assert!(dns_codes(&merged.stderr).is_empty(), "{}", merged.stderr);
     let block = "\
 # BEGIN rmq mq/demo
 mq.example.com:53 {

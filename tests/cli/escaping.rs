@@ -1,7 +1,8 @@
 //! Names and addresses from the input stay text in every output format.
 
-use crate::call::rmq;
-use crate::folder::Folder;
+use support::TempDir;
+
+use crate::rmq;
 
 const HEALTHY: &str = include_str!("../data/lint/healthy-outside.yaml");
 
@@ -41,17 +42,17 @@ fn hostile_manifests() -> Vec<String> {
 #[test]
 fn no_name_becomes_a_line_a_control_sequence_or_a_command() {
     for manifests in hostile_manifests() {
-        let folder = Folder::new().with("old", HEALTHY).with("new", manifests);
-        for words in COMMANDS {
-            let answer = rmq(*words).in_folder(folder.path()).run();
-            let output = answer.all();
-            assert!(!output.contains(['\u{1b}', '\u{202e}']), "{words:?}: {output}");
-            for line in output.lines().map(str::trim_start) {
-                assert!(!line.starts_with("::error::INJECTED"), "{words:?}: {output}");
-                assert!(!line.starts_with("nc ") || !line.contains('$') || line.contains(" '"), "{words:?}: {line}");
+        let dir = TempDir::new().with_file("old", HEALTHY).with_file("new", manifests);
+        for args in COMMANDS {
+            let output = rmq(*args).current_dir(dir.path()).run();
+            let printed = output.transcript();
+            assert!(!printed.contains(['\u{1b}', '\u{202e}']), "{args:?}: {printed}");
+            for line in printed.lines().map(str::trim_start) {
+                assert!(!line.starts_with("::error::INJECTED"), "{args:?}: {printed}");
+                assert!(!line.starts_with("nc ") || !line.contains('$') || line.contains(" '"), "{args:?}: {line}");
             }
             let is_safe = |line: &str| line.is_empty() || line.starts_with("# ") || line.starts_with("firewall-cmd --");
-            assert!(!words.contains(&"firewalld") || answer.stdout.lines().all(is_safe), "{output}");
+            assert!(!args.contains(&"firewalld") || output.stdout.lines().all(is_safe), "{printed}");
         }
     }
 }
@@ -60,8 +61,8 @@ fn no_name_becomes_a_line_a_control_sequence_or_a_command() {
 #[cfg(unix)]
 fn file_names_stay_text() {
     let name = "a\n::error::x $(b) #1.yaml";
-    let folder = Folder::new().with(name, "replicaCount: 1\na: 1\nb: 1\n");
-    let run = |format| rmq(["lint", name, "--message-format", format]).in_folder(folder.path()).run();
+    let dir = TempDir::new().with_file(name, "replicaCount: 1\na: 1\nb: 1\n");
+    let run = |format| rmq(["lint", name, "--message-format", format]).current_dir(dir.path()).run();
     assert!(run("text").stdout.contains("helm template . -f 'a ::error::x $(b) #1.yaml' |"));
     assert!(run("text").stderr.lines().all(|line| !line.starts_with("::")));
     assert_eq!(run("github").stdout.lines().count(), 1);

@@ -1,6 +1,6 @@
 //! The summary line of `post-render --harden`.
 
-use crate::call::rmq;
+use crate::rmq;
 
 /// Name servers that are pinned to one node, and a broker that is not restarted because it has no volume.
 const STREAM: &str = "apiVersion: apps/v1
@@ -22,15 +22,15 @@ spec:
   containers: [{name: broker, image: 'apache/rocketmq:5.3.1', command: [sh, mqbroker]}]
 ";
 
-fn stderr(words: &[&str], stream: &str) -> String {
-    rmq(["post-render"].iter().chain(words)).stdin(stream).run().stderr
+fn stderr(args: &[&str], stream: &str) -> String {
+    rmq(["post-render"].iter().chain(args)).stdin(stream).run().stderr
 }
 
 #[test]
 fn one_line_counts_changed_and_skipped_workloads() {
-    let want =
+    let expected =
         "--harden: RocketMQ workloads changed: 1 (1 with skipped passes), skipped: 1; add `--report -` for details\n";
-    assert!(stderr(&["--harden"], STREAM).ends_with(want), "{}", stderr(&["--harden"], STREAM));
+    assert!(stderr(&["--harden"], STREAM).ends_with(expected), "{}", stderr(&["--harden"], STREAM));
     let other = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other}\n";
     assert!(stderr(&["--harden"], other).contains("changed: 0 (0 with skipped passes), skipped: 0"));
     let chinese = rmq(["post-render", "--harden"]).env("LC_ALL", "zh_CN.UTF-8").stdin(STREAM).run().stderr;
@@ -38,7 +38,7 @@ fn one_line_counts_changed_and_skipped_workloads() {
 }
 
 #[test]
-fn the_line_is_left_out_when_it_would_disturb() {
+fn the_summary_is_omitted_in_quiet_and_machine_readable_modes() {
     let calls: [&[&str]; 5] = [
         &[],
         &["--harden", "-q"],
@@ -46,7 +46,7 @@ fn the_line_is_left_out_when_it_would_disturb() {
         &["--harden", "--message-format", "sarif"],
         &["--harden", "--report", "-", "--report-format", "json"],
     ];
-    for words in calls {
-        assert!(!stderr(words, STREAM).contains("workloads changed"), "{words:?}");
+    for args in calls {
+        assert!(!stderr(args, STREAM).contains("workloads changed"), "{args:?}");
     }
 }

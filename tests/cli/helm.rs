@@ -1,45 +1,46 @@
-//! The program as a plugin of Helm, which keeps `-n` for itself and hands over a namespace in any case.
+//! `rmq` as a Helm plugin. Helm consumes `-n` itself, and always passes a namespace in `HELM_NAMESPACE`.
 
-use crate::call::{Call, program, rmq};
-use crate::folder::Folder;
+use support::{Invocation, TempDir};
 
-/// Returns a call as Helm makes it of its plugin.
-fn of_helm(words: &[&str], namespace: &str) -> Call {
-    rmq(words).env("HELM_PLUGIN_NAME", "rmq").env("HELM_NAMESPACE", namespace)
+use crate::rmq;
+
+/// Returns a command with the environment that Helm sets for a plugin.
+fn helm_plugin(args: &[&str], namespace: &str) -> Invocation {
+    rmq(args).env("HELM_PLUGIN_NAME", "rmq").env("HELM_NAMESPACE", namespace)
 }
 
-/// Returns the namespaces of all objects, each once.
+/// Returns the distinct namespaces of all objects.
 fn namespaces(manifests: &str) -> Vec<&str> {
-    let mut found: Vec<&str> = manifests.lines().filter_map(|line| line.strip_prefix("  namespace: ")).collect();
-    found.sort_unstable();
-    found.dedup();
-    found
+    let mut namespaces: Vec<&str> = manifests.lines().filter_map(|line| line.strip_prefix("  namespace: ")).collect();
+    namespaces.sort_unstable();
+    namespaces.dedup();
+    namespaces
 }
 
 #[test]
-fn the_namespace_of_helm_is_taken_where_nothing_else_names_one() {
-    let folder = Folder::new().with(
+fn the_helm_namespace_is_used_unless_another_is_specified() {
+    let dir = TempDir::new().with_file(
         "prod.yaml",
         "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {namespace: prod}\nspec: {}\n",
     );
-    let plain = &["render"][..];
+    let defaults = &["render"][..];
     let document = &["render", "-f", "prod.yaml"];
-    let given = &["render", "--namespace", "given"];
+    let with_flag = &["render", "--namespace", "given"];
     let both = &["render", "-f", "prod.yaml", "--namespace", "prod"];
-    for (words, from_helm, want) in [
-        (plain, "mq", Some("mq")),
-        (plain, "default", Some("default")),
+    for (args, from_helm, expected) in [
+        (defaults, "mq", Some("mq")),
+        (defaults, "default", Some("default")),
         (document, "prod", Some("prod")),
-        // Nobody asked for `default`: it is what Helm hands over when nothing else names a namespace.
+        // The user did not ask for `default`: Helm passes it when no namespace is set.
         (document, "default", Some("prod")),
         (document, "mq", None),
-        (given, "mq", Some("given")),
+        (with_flag, "mq", Some("given")),
         (both, "mq", Some("prod")),
     ] {
-        let answer = of_helm(words, from_helm).in_folder(folder.path()).run();
-        match want {
-            Some(want) => assert_eq!(namespaces(&answer.success()), [want], "{words:?} in {from_helm}"),
-            None => insta::assert_snapshot!(answer.failure(), @r"
+        let output = helm_plugin(args, from_helm).current_dir(dir.path()).run();
+        match expected {
+            Some(expected) => assert_eq!(namespaces(&output.success()), [expected], "{args:?} in {from_helm}"),
+            None => insta::assert_snapshot!(output.failure(), @r"
             error[RMQ015]: the namespace is `mq` for Helm, but `prod` in the document
              --> prod.yaml:3:23
               |
@@ -54,34 +55,34 @@ fn the_namespace_of_helm_is_taken_where_nothing_else_names_one() {
 }
 
 #[test]
-fn only_helm_hands_over_a_namespace() {
+fn helm_namespace_is_ignored_unless_rmq_runs_as_the_plugin() {
     let other = rmq(["render"]).env("HELM_NAMESPACE", "mq").env("HELM_PLUGIN_NAME", "another").run().success();
     assert_eq!(namespaces(&other), ["default"]);
 }
 
 #[test]
-fn values_to_start_from_name_the_namespace_of_helm() {
-    assert!(of_helm(&["init"], "mq").run().success().contains("-n mq"));
-    assert!(!of_helm(&["init"], "default").run().success().contains("-n mq"));
+fn init_uses_the_helm_namespace() {
+    assert!(helm_plugin(&["init"], "mq").run().success().contains("-n mq"));
+    assert!(!helm_plugin(&["init"], "default").run().success().contains("-n mq"));
 }
 
 #[test]
-fn a_plugin_of_helm_calls_itself_by_that_name() {
-    let help = of_helm(&["render", "--help"], "default").run().success();
+fn usage_shows_the_helm_plugin_name() {
+    let help = helm_plugin(&["render", "--help"], "default").run().success();
     assert!(help.contains("Usage: helm rmq render") && help.contains("  helm rmq render -f"), "{help}");
-    let mistake = of_helm(&["--nope"], "default").run().failure();
-    assert!(mistake.contains("Usage: helm rmq"), "{mistake}");
+    let error = helm_plugin(&["--nope"], "default").run().failure();
+    assert!(error.contains("Usage: helm rmq"), "{error}");
 }
 
 #[test]
-fn a_post_renderer_of_helm_needs_no_arguments() {
-    let folder = Folder::new();
-    let renderer = folder.path().join("rmq-post-renderer");
+fn the_post_renderer_binary_needs_no_arguments() {
+    let dir = TempDir::new();
+    let renderer = dir.path().join("rmq-post-renderer");
     std::fs::hard_link(env!("CARGO_BIN_EXE_rmq"), &renderer)
         .or_else(|_| std::fs::copy(env!("CARGO_BIN_EXE_rmq"), &renderer).map(|_| ()))
         .expect("the same program under another name");
     let stream = "kind: A\n";
-    assert_eq!(program(&renderer, [""; 0]).stdin(stream).run().success(), stream);
-    assert_eq!(program(&renderer, ["post-render", "-"]).stdin(stream).run().success(), stream);
-    assert!(program(&renderer, ["--nope"]).run().failure().contains("Usage: rmq post-render"));
+    assert_eq!(Invocation::new(&renderer, [""; 0]).stdin(stream).run().success(), stream);
+    assert_eq!(Invocation::new(&renderer, ["post-render", "-"]).stdin(stream).run().success(), stream);
+    assert!(Invocation::new(&renderer, ["--nope"]).run().failure().contains("Usage: rmq post-render"));
 }

@@ -1,15 +1,16 @@
-use crate::call::rmq;
-use crate::folder::Folder;
+use support::TempDir;
+
+use crate::rmq;
 
 #[test]
-fn images_are_listed_with_a_hint_beside() {
-    let answer = rmq(["images"]).run();
+fn images_are_listed_with_a_hint_on_stderr() {
+    let output = rmq(["images"]).run();
     assert!(
-        answer.stdout.starts_with("IMAGE ") && answer.stdout.contains("\napache/rocketmq:5.5.0 "),
+        output.stdout.starts_with("IMAGE ") && output.stdout.contains("\napache/rocketmq:5.5.0 "),
         "{}",
-        answer.stdout
+        output.stdout
     );
-    assert!(answer.stderr.contains("@sha256:DIGEST"), "{}", answer.stderr);
+    assert!(output.stderr.contains("@sha256:DIGEST"), "{}", output.stderr);
     assert_eq!(rmq(["images", "-q"]).run().stderr, "");
 }
 
@@ -22,13 +23,15 @@ fn images_are_copied_to_a_registry() {
 }
 
 #[test]
-fn images_are_copied_to_where_the_values_look_for_them() {
+fn copy_targets_match_the_images_that_the_values_pull() {
     let values = "image: {repository: quay.io/a/rocketmq}\nconsole: {image: docker.io/b/console:1}\n";
-    let folder = Folder::new().with("values.yaml", values).with("at.yaml", "image: {registry: r.example/hub}\n");
+    let dir =
+        TempDir::new().with_file("values.yaml", values).with_file("at.yaml", "image: {registry: r.example/hub}\n");
     let copied = ["images", "-f", "values.yaml", "--script", "skopeo", "--to", "r.example/hub/"];
-    let copied = rmq(copied).in_folder(folder.path()).run().success();
-    let pulled = rmq(["render", "-f", "values.yaml", "-f", "at.yaml"]).in_folder(folder.path()).run().success();
-    let targets: Vec<&str> = copied.lines().filter_map(|line| line.rsplit_once(" docker://")).map(|it| it.1).collect();
+    let copied = rmq(copied).current_dir(dir.path()).run().success();
+    let pulled = rmq(["render", "-f", "values.yaml", "-f", "at.yaml"]).current_dir(dir.path()).run().success();
+    let targets: Vec<&str> =
+        copied.lines().filter_map(|line| line.rsplit_once(" docker://")).map(|parts| parts.1).collect();
     assert_eq!(targets, ["r.example/hub/a/rocketmq:5.5.0", "r.example/hub/b/console:1"], "{copied}");
     for target in targets {
         assert!(pulled.contains(&format!("image: {target}\n")), "{target}: {pulled}");
@@ -36,7 +39,7 @@ fn images_are_copied_to_where_the_values_look_for_them() {
 }
 
 #[test]
-fn every_place_for_a_registry_says_the_same_of_a_wrong_one() {
+fn every_registry_option_rejects_an_invalid_registry_with_the_same_help() {
     for (registry, help) in [
         ("https://r.example", "leave the scheme out"),
         ("me@r.example", "leave the user and the password out"),
@@ -44,27 +47,27 @@ fn every_place_for_a_registry_says_the_same_of_a_wrong_one() {
         ("r.example/$(id)", "such as `registry.example:5000`"),
         ("mirror", "a bare name is taken for a user of Docker Hub"),
     ] {
-        let folder = Folder::new()
-            .with("values.yaml", format!("image: {{registry: '{registry}'}}\n"))
-            .with("config.yaml", format!("images: {{registry: '{registry}'}}\n"));
-        for words in [
+        let dir = TempDir::new()
+            .with_file("values.yaml", format!("image: {{registry: '{registry}'}}\n"))
+            .with_file("config.yaml", format!("images: {{registry: '{registry}'}}\n"));
+        for args in [
             &["images", "--script", "skopeo", "--to", registry][..],
             &["images", "-f", "values.yaml"],
             &["init", "--registry", registry],
             &["post-render", "--config", "config.yaml"],
         ] {
-            let stderr = rmq(words.iter().copied()).in_folder(folder.path()).stdin("a: 1\n").run().failure();
-            assert!(stderr.contains("RMQ013") && stderr.contains(help), "{words:?}: {stderr}");
+            let stderr = rmq(args.iter().copied()).current_dir(dir.path()).stdin("a: 1\n").run().failure();
+            assert!(stderr.contains("RMQ013") && stderr.contains(help), "{args:?}: {stderr}");
         }
     }
 }
 
 #[test]
-fn what_is_no_reference_is_named_and_not_copied() {
+fn an_invalid_image_reference_is_reported_and_not_copied() {
     let values = "broker: {sidecars: [{name: a, image: \"$(x)\\n'\"}]}\n";
-    let folder = Folder::new().with("values.yaml", values);
+    let dir = TempDir::new().with_file("values.yaml", values);
     let call = ["images", "-f", "values.yaml", "--script", "ctr", "--to", "r.example"];
-    let script = rmq(call).in_folder(folder.path()).run().success();
+    let script = rmq(call).current_dir(dir.path()).run().success();
     assert!(script.contains("\n# \"$(x)\\n'\" is no image that can be copied\n"), "{script}");
 }
 

@@ -1,12 +1,13 @@
-use crate::call::rmq;
-use crate::folder::Folder;
 use rmq::values::Mode;
+use support::TempDir;
+
+use crate::rmq;
 
 #[test]
-fn starter_values_are_printed_without_asking() {
-    let answer = rmq(["init"]).run();
-    assert_eq!(answer.stderr, "");
-    let values = answer.success();
+fn starter_values_are_printed_without_a_prompt() {
+    let output = rmq(["init"]).run();
+    assert_eq!(output.stderr, "");
+    let values = output.success();
     assert!(values.contains("\nmode: controller\n") && values.contains("\nversion: \"5.5.0\"\n"), "{values}");
 }
 
@@ -21,34 +22,34 @@ fn flags_end_up_in_the_values() {
 }
 
 #[test]
-fn what_is_written_renders_without_a_finding() {
+fn starter_values_render_without_findings() {
     let nodes = ["--node", "a=10.0.0.1", "--node", "b=10.0.0.2", "--node", "c=10.0.0.3"];
     let modes = Mode::WORDS.iter().flat_map(|mode| [vec!["--mode", *mode], [&["--mode", *mode][..], &nodes].concat()]);
-    for words in [vec![], nodes.to_vec()].into_iter().chain(modes) {
-        let values = rmq([&["init", "-q"][..], &words].concat()).run().success();
-        let answer = rmq(["render", "-q", "-f", "-"]).stdin(values.as_str()).run();
-        assert_eq!((answer.code, answer.stderr.as_str()), (0, ""), "{words:?}\n{values}");
-        let version = if words.contains(&"dledger") { "4.9.7" } else { "5.5.0" };
-        assert!(answer.stdout.contains(&format!("image: apache/rocketmq:{version}\n")), "{words:?}");
+    for args in [vec![], nodes.to_vec()].into_iter().chain(modes) {
+        let values = rmq([&["init", "-q"][..], &args].concat()).run().success();
+        let output = rmq(["render", "-q", "-f", "-"]).stdin(values.as_str()).run();
+        assert_eq!((output.code, output.stderr.as_str()), (0, ""), "{args:?}\n{values}");
+        let version = if args.contains(&"dledger") { "4.9.7" } else { "5.5.0" };
+        assert!(output.stdout.contains(&format!("image: apache/rocketmq:{version}\n")), "{args:?}");
     }
 }
 
 #[test]
-fn a_file_is_overwritten_only_by_force() {
-    let folder = Folder::new();
-    let init = |words: &[&str]| rmq([&["init", "values.yaml"], words].concat()).in_folder(folder.path()).run();
+fn a_file_is_overwritten_only_with_force() {
+    let dir = TempDir::new();
+    let init = |args: &[&str]| rmq([&["init", "values.yaml"], args].concat()).current_dir(dir.path()).run();
     assert_eq!(init(&[]).success(), "");
-    let first = folder.read("values.yaml");
-    let refused = init(&["--registry", "r.example"]).failure();
-    assert!(refused.contains("`values.yaml` is already there") && refused.contains("--force"), "{refused}");
-    assert_eq!(folder.read("values.yaml"), first);
+    let first = dir.read("values.yaml");
+    let rejected = init(&["--registry", "r.example"]).failure();
+    assert!(rejected.contains("`values.yaml` is already there") && rejected.contains("--force"), "{rejected}");
+    assert_eq!(dir.read("values.yaml"), first);
     init(&["--registry", "r.example", "--force"]).success();
-    assert!(folder.read("values.yaml").contains("r.example"));
+    assert!(dir.read("values.yaml").contains("r.example"));
 }
 
 #[test]
-fn wrong_answers_write_nothing() {
-    for (words, reason) in [
+fn invalid_flags_write_no_file() {
+    for (args, reason) in [
         (["--node", "a"], "expected NAME=ADDRESS"),
         (["--node", "a=10.0.0.300"], "expected an IPv4 address or a DNS name"),
         (["--node", "A=10.0.0.3"], "lower-case"),
@@ -57,10 +58,10 @@ fn wrong_answers_write_nothing() {
         (["--storage-class", "Fast"], "lower-case"),
         (["--name", "a_b"], "lower-case"),
     ] {
-        let folder = Folder::new();
-        let stderr = rmq([&["init", "values.yaml"][..], &words].concat()).in_folder(folder.path()).run().failure();
-        assert!(stderr.contains(reason), "{words:?}: {stderr}");
-        assert!(folder.list("").is_empty());
+        let dir = TempDir::new();
+        let stderr = rmq([&["init", "values.yaml"][..], &args].concat()).current_dir(dir.path()).run().failure();
+        assert!(stderr.contains(reason), "{args:?}: {stderr}");
+        assert!(dir.list("").is_empty());
     }
 }
 

@@ -1,6 +1,6 @@
-//! The text report groups findings by cause. The formats for programs keep one record for each location.
+//! The text report groups findings by cause. Machine-readable formats keep one record per location.
 
-use crate::call::rmq;
+use crate::rmq;
 
 /// Returns ConfigMaps that each have the same info finding, followed by one with an error.
 fn manifests(count: usize) -> String {
@@ -16,21 +16,21 @@ fn manifests(count: usize) -> String {
 
 #[test]
 fn one_cause_is_one_finding_and_the_worst_comes_first() {
-    let answer = rmq(["lint", "-"]).stdin(manifests(4)).run();
-    let titles: Vec<&str> = answer.stdout.lines().filter_map(|line| Some(line.split_once("]: ")?.0)).collect();
-    assert_eq!(titles, ["error[RMQ510", "info[RMQ333"], "{}", answer.stdout);
+    let output = rmq(["lint", "-"]).stdin(manifests(4)).run();
+    let titles: Vec<&str> = output.stdout.lines().filter_map(|line| Some(line.split_once("]: ")?.0)).collect();
+    assert_eq!(titles, ["error[RMQ510", "info[RMQ333"], "{}", output.stdout);
     for line in [20, 30, 40] {
-        assert!(answer.stdout.contains(&format!("= note: also at <stdin>:{line}:5\n")), "{}", answer.stdout);
+        assert!(output.stdout.contains(&format!("= note: also at <stdin>:{line}:5\n")), "{}", output.stdout);
     }
-    assert!(!answer.stdout.contains("the field is"), "{}", answer.stdout);
-    assert_eq!(answer.stderr, "Checked 1 file: 1 error, 1 info, at 5 locations.\n");
+    assert!(!output.stdout.contains("the field is"), "{}", output.stdout);
+    assert_eq!(output.stderr, "Checked 1 file: 1 error, 1 info, at 5 locations.\n");
     let chinese = rmq(["lint", "-"]).env("LANG", "zh_CN.UTF-8").stdin(manifests(4)).run();
     assert!(chinese.stdout.contains("同样出现在 <stdin>:20:5"), "{}", chinese.stdout);
     assert_eq!(chinese.stderr, "已检查 1 个文件：1 个错误，1 条提示，共 5 处。\n");
 }
 
 #[test]
-fn programs_get_every_location() {
+fn machine_readable_formats_list_every_location() {
     let run = |format| rmq(["lint", "-", "--message-format", format]).stdin(manifests(300)).run().stdout;
     assert!(run("text").contains("and at 289 more"));
     for format in ["concise", "json", "github"] {

@@ -1,12 +1,11 @@
-//! The command line as its users meet it: exit code, stdout and stderr of real calls.
+//! The CLI, run as a process: exit code, stdout and stderr.
 //!
-//! What a manifest holds is tested elsewhere; here only what the edge does with it.
+//! Other suites test the content of the manifests.
 
-#![allow(clippy::disallowed_methods, reason = "these tests make and read files")]
-#![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, reason = "a test fails by them")]
+#![allow(clippy::disallowed_methods, reason = "tests do I/O")]
+#![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod addresses;
-mod call;
 mod client;
 mod completion;
 mod coredns;
@@ -14,14 +13,13 @@ mod coredns_custom;
 mod coredns_merge;
 mod encoding;
 mod escaping;
-mod faults;
-mod folder;
 mod harden;
 mod helm;
 mod hosts;
 mod images;
 mod init;
 mod inputs;
+mod io_failures;
 mod lint;
 mod lint_directory;
 mod lint_report;
@@ -38,5 +36,14 @@ mod secret;
 mod several_clusters;
 mod survives;
 mod survives_live;
-mod unread;
+mod unusable_files;
 mod usage;
+
+use std::ffi::OsStr;
+
+use support::Invocation;
+
+/// Returns an invocation of the binary under test.
+fn rmq<S: AsRef<OsStr>>(args: impl IntoIterator<Item = S>) -> Invocation {
+    Invocation::new(env!("CARGO_BIN_EXE_rmq"), args)
+}

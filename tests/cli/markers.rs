@@ -2,9 +2,9 @@
 
 use serde::Deserialize;
 use serde_json::{Value, json};
+use support::TempDir;
 
-use crate::call::rmq;
-use crate::folder::Folder;
+use crate::rmq;
 
 const MANIFESTS: &str = include_str!("markers.yaml");
 const FORMATS: [&str; 5] = ["text", "concise", "json", "sarif", "github"];
@@ -32,43 +32,46 @@ fn with_settings() -> String {
 /// Returns the manifests as written, as kubectl prints them, and as JSON on one line and on many.
 fn layouts(text: &str) -> [String; 4] {
     let items: Vec<Value> =
-        serde_yaml::Deserializer::from_str(text).map(|it| Value::deserialize(it).unwrap()).collect();
+        serde_yaml::Deserializer::from_str(text).map(|document| Value::deserialize(document).unwrap()).collect();
     let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
     [text.to_owned(), serde_yaml::to_string(&list).unwrap(), list.to_string(), format!("{list:#}")]
 }
 
 /// Runs a command on the files `old` and `new`, which differ in every marker, and returns its output.
-fn output(old: &str, words: &[&str]) -> String {
-    let folder = Folder::new().with("old", old).with("new", old.replace("MARK", "MARKnew2")).with("defaults", "{}");
-    let answer = rmq(words).in_folder(folder.path()).run();
-    let output = if words[0] == "post-render" { answer.stderr } else { answer.all() };
-    let leaked: Vec<&str> = output.lines().filter(|line| line.contains("MARK")).collect();
-    assert!(leaked.is_empty(), "{words:?}: {leaked:#?}");
-    output
+fn run_without_leak(old: &str, args: &[&str]) -> String {
+    let dir = TempDir::new()
+        .with_file("old", old)
+        .with_file("new", old.replace("MARK", "MARKnew2"))
+        .with_file("defaults", "{}");
+    let output = rmq(args).current_dir(dir.path()).run();
+    let printed = if args[0] == "post-render" { output.stderr } else { output.transcript() };
+    let leaked: Vec<&str> = printed.lines().filter(|line| line.contains("MARK")).collect();
+    assert!(leaked.is_empty(), "{args:?}: {leaked:#?}");
+    printed
 }
 
 #[test]
 fn lint_prints_no_marker() {
     for text in layouts(MANIFESTS) {
         for format in FORMATS {
-            let output = output(&text, &["lint", "old", "--message-format", format]);
+            let output = run_without_leak(&text, &["lint", "old", "--message-format", format]);
             assert!(["RMQ302", "RMQ323", "RMQ330", "RMQ702"].iter().all(|code| output.contains(code)), "{output}");
         }
     }
-    for fault in ["", "toolbox: {enabled: 1}\n", "proxy: {sidecars: [{name: b, arg: 1, args: [MARKinvalid]}]}\n"] {
-        assert!(output(&(with_settings() + fault), &["lint", "old"]).contains("RMQ"));
+    for suffix in ["", "toolbox: {enabled: 1}\n", "proxy: {sidecars: [{name: b, arg: 1, args: [MARKinvalid]}]}\n"] {
+        assert!(run_without_leak(&(with_settings() + suffix), &["lint", "old"]).contains("RMQ"));
     }
     let unclosed = "broker:\n  sidecars:\n  - args: [-p, MARKunclosed\n";
-    assert!(output(unclosed, &["render", "-f", "old"]).contains("RMQ001"));
+    assert!(run_without_leak(unclosed, &["render", "-f", "old"]).contains("RMQ001"));
 }
 
 #[test]
 fn plan_shows_that_free_text_changed_but_not_the_text() {
     for format in ["text", "markdown", "json"] {
-        let manifests = output(MANIFESTS, &["plan", "old", "new", "-o", format]);
+        let manifests = run_without_leak(MANIFESTS, &["plan", "old", "new", "-o", format]);
         assert!(manifests.contains("~ containers[broker].env[ROCKETMQ_SK].value"), "{manifests}");
         for old in ["new", "defaults"] {
-            let values = output(&with_settings(), &["plan", old, "old", "-o", format]);
+            let values = run_without_leak(&with_settings(), &["plan", old, "old", "-o", format]);
             assert!(values.contains("env[DB_LOGIN]"), "{values}");
         }
     }
@@ -81,12 +84,12 @@ fn other_reports_print_no_marker() {
     let hardened = include_str!("../data/lint/healthy.yaml").replace("[sh, mqnamesrv]", command);
     for form in ["text", "json"] {
         let harden = ["post-render", "old", "--harden", "--report", "-", "--report-format", form];
-        assert!(output(&hardened, &harden).contains("exec java"));
-        assert!(output(&MANIFESTS.replace(":latest", ":5.3.0"), &harden).contains("RMQ302"));
+        assert!(run_without_leak(&hardened, &harden).contains("exec java"));
+        assert!(run_without_leak(&MANIFESTS.replace(":latest", ":5.3.0"), &harden).contains("RMQ302"));
         for text in [MANIFESTS, VALUES] {
-            assert!(output(text, &["survives", "-f", "old", "-o", form]).len() > 200);
-            assert!(output(text, &["addresses", "-f", "old", "--message-format", form]).len() > 200);
+            assert!(run_without_leak(text, &["survives", "-f", "old", "-o", form]).len() > 200);
+            assert!(run_without_leak(text, &["addresses", "-f", "old", "--message-format", form]).len() > 200);
         }
     }
-    assert!(output(VALUES, &["render", "-f", "old", "--show-values"]).contains("- \"-p\""));
+    assert!(run_without_leak(VALUES, &["render", "-f", "old", "--show-values"]).contains("- \"-p\""));
 }

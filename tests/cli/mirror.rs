@@ -1,13 +1,14 @@
-//! `rmq post-render` with a mirror registry: every image is moved, or somebody is told.
+//! `rmq post-render` with a mirror registry: every image is either rewritten or reported.
 
-use crate::call::{Answer, rmq};
-use crate::folder::Folder;
+use support::{CommandOutput, TempDir};
 
-fn mirrored(stream: &str) -> (Answer, String) {
-    let folder = Folder::new().with("config.yaml", "images: {registry: r.example}\n");
-    let call = rmq(["post-render", "--config", "config.yaml", "--report", "report"]).in_folder(folder.path());
-    let answer = call.stdin(stream).run();
-    (answer, folder.read("report"))
+use crate::rmq;
+
+fn mirrored(stream: &str) -> (CommandOutput, String) {
+    let dir = TempDir::new().with_file("config.yaml", "images: {registry: r.example}\n");
+    let call = rmq(["post-render", "--config", "config.yaml", "--report", "report"]).current_dir(dir.path());
+    let output = call.stdin(stream).run();
+    (output, dir.read("report"))
 }
 
 fn pod(image: &str) -> String {
@@ -15,25 +16,25 @@ fn pod(image: &str) -> String {
 }
 
 #[test]
-fn placeholders_stay_for_what_fills_them_in() {
+fn image_placeholders_are_left_unchanged_and_reported() {
     for image in ["auto", "\"\"", "\" \"", "\"{{ image }}\"", "\"$(IMAGE)\"", "PLACEHOLDER"] {
-        let (answer, report) = mirrored(&pod(image));
-        assert_eq!(answer.success(), pod(image));
-        let why = format!("`spec.containers[0].image` stays `{image}`: it is a placeholder");
-        assert!(report.contains(&why), "{report}");
+        let (output, report) = mirrored(&pod(image));
+        assert_eq!(output.success(), pod(image));
+        let reason = format!("`spec.containers[0].image` stays `{image}`: it is a placeholder");
+        assert!(report.contains(&reason), "{report}");
     }
 }
 
 #[test]
-fn volumes_of_images_come_from_the_mirror_too() {
+fn image_volumes_are_mirrored_too() {
     let stream = pod("a") + "  volumes: [{name: v, image: {reference: quay.io/a/b:1}}, {name: w, emptyDir: {}}]\n";
-    let (answer, _) = mirrored(&stream);
-    let moved = stream.replace("image: a", "image: r.example/a").replace("quay.io/a/b:1", "\"r.example/a/b:1\"");
-    assert_eq!(answer.success(), moved);
+    let (output, _) = mirrored(&stream);
+    let rewritten = stream.replace("image: a", "image: r.example/a").replace("quay.io/a/b:1", "\"r.example/a/b:1\"");
+    assert_eq!(output.success(), rewritten);
 }
 
 #[test]
-fn line_breaks_of_unicode_keep_no_image_where_it_was() {
+fn unicode_line_breaks_do_not_hide_an_image() {
     for text in
         ["'a\u{2028}    b'", "\"a\u{85}b\"", "|\n      a\u{2028}\n      b\u{2029}\n      c", "a # b\u{85}    # c"]
     {
@@ -43,7 +44,7 @@ fn line_breaks_of_unicode_keep_no_image_where_it_was() {
 }
 
 #[test]
-fn a_document_that_cannot_be_read_but_may_hold_images_is_an_error() {
+fn an_unparsable_document_that_may_contain_images_is_an_error() {
     let broken = pod("nginx") + "    args: [a\n";
     let stderr = mirrored(&broken).0.failure();
     assert!(stderr.contains("error[RMQ001]") && stderr.contains("may hold images"), "{stderr}");
@@ -52,7 +53,7 @@ fn a_document_that_cannot_be_read_but_may_hold_images_is_an_error() {
 }
 
 #[test]
-fn text_behind_the_comment_of_helm_becomes_no_key() {
+fn text_after_a_helm_source_comment_does_not_become_a_key() {
     let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq, namespace: prod}\n";
     let text = rmq(["post-render"]).stdin(format!("# Source: a/b.yaml\rstatus: {{x: 1}}\n{cluster}")).run().success();
     assert!(text.starts_with("---\n# Source: a/b.yaml\n") && !text.contains("status:"), "{text}");

@@ -1,27 +1,28 @@
-//! What a command leaves that has failed: neither manifests nor values.
+//! Input left by a failed command, such as an error message or an empty file: neither manifests nor values.
 
-use crate::call::rmq;
-use crate::folder::Folder;
+use support::TempDir;
+
+use crate::rmq;
 
 #[test]
-fn a_message_in_the_place_of_manifests_is_shown() {
-    for (text, shown) in [
+fn an_error_message_in_place_of_manifests_is_quoted() {
+    for (text, excerpt) in [
         ("Error: chart not found\n", "1 | Error: chart not found\n"),
         ("\n# a\n---\nError: INSTALLATION FAILED: x: y\n", "4 | Error: INSTALLATION FAILED: x: y\n"),
         ("Error: no matches for kind \"Pod\" in version \"v2\"\n", "no matches for kind"),
         ("bash: helm: command not found\n", "1 | bash: helm: command not found\n"),
         ("{\"error\": \"not found\"}", "1 | {\"error\": \"not found\"}\n"),
-        // Anything else may be a secret.
+        // Other text is not quoted, because it may be a secret.
         ("broker: {groups: 2}\npatches:\n- target:\n    kind: Pod\n", "--> <stdin>:1:1\n = note"),
         ("m4rk3r-s3cr3t", "--> <stdin>:1:1\n = note"),
         ("\n- a\n- b\n", "--> <stdin>:2:1\n = note"),
         ("--- a\n", "--> <stdin>:1:1\n = note"),
         ("---\n{}\n", "--> <stdin>:2:1\n = note"),
     ] {
-        for words in [&["post-render"][..], &["post-render", "--harden"]] {
-            let stderr = rmq(words).stdin(text).run().failure();
+        for args in [&["post-render"][..], &["post-render", "--harden"]] {
+            let stderr = rmq(args).stdin(text).run().failure();
             assert!(stderr.contains("error[RMQ028]: there is no object in the stream"), "{text}: {stderr}");
-            assert!(stderr.contains(shown) && stderr.contains("--> <stdin>:"), "{text}: {stderr}");
+            assert!(stderr.contains(excerpt) && stderr.contains("--> <stdin>:"), "{text}: {stderr}");
         }
         assert_eq!(rmq(["post-render", "--allow-empty"]).stdin(text).run().success(), text);
     }
@@ -30,7 +31,7 @@ fn a_message_in_the_place_of_manifests_is_shown() {
 }
 
 #[test]
-fn whatever_may_be_an_object_passes() {
+fn input_that_may_be_an_object_passes_through() {
     for text in [
         "kind: Pod",
         "{kind: Pod}",
@@ -49,28 +50,28 @@ fn whatever_may_be_an_object_passes() {
 }
 
 #[test]
-fn a_file_that_a_failed_command_left_is_no_cluster_of_defaults() {
-    let folder = Folder::new()
-        .with("empty.yaml", "")
-        .with("marked.yaml", b"\xff\xfe")
-        .with("off.yaml", "---\n# Source: mq/templates/broker.yaml\n---\n# Source: mq/templates/console.yaml\n")
-        .with("comments.yaml", "# broker: {groups: 2}\n---\n")
-        .with("null.yaml", "null\n")
-        .with("values.yaml", "{}");
-    let run = |words: &[&str], file: &str| rmq(words.iter().chain(&[file])).in_folder(folder.path()).run();
-    for words in [&["survives", "-f"][..], &["lint"], &["lint", "values.yaml"], &["lint", "-f"]] {
-        for (file, place) in [("empty.yaml", "1:1"), ("marked.yaml", "1:1"), ("off.yaml", "2:1")] {
-            let stderr = run(words, file).failure();
-            assert!(stderr.contains("error[RMQ028]: there is no object in this file"), "{words:?} {file}: {stderr}");
-            assert!(stderr.contains(&format!("--> {file}:{place}\n")), "{words:?} {file}: {stderr}");
+fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
+    let dir = TempDir::new()
+        .with_file("empty.yaml", "")
+        .with_file("marked.yaml", b"\xff\xfe")
+        .with_file("off.yaml", "---\n# Source: mq/templates/broker.yaml\n---\n# Source: mq/templates/console.yaml\n")
+        .with_file("comments.yaml", "# broker: {groups: 2}\n---\n")
+        .with_file("null.yaml", "null\n")
+        .with_file("values.yaml", "{}");
+    let run = |args: &[&str], file: &str| rmq(args.iter().chain(&[file])).current_dir(dir.path()).run();
+    for args in [&["survives", "-f"][..], &["lint"], &["lint", "values.yaml"], &["lint", "-f"]] {
+        for (file, location) in [("empty.yaml", "1:1"), ("marked.yaml", "1:1"), ("off.yaml", "2:1")] {
+            let stderr = run(args, file).failure();
+            assert!(stderr.contains("error[RMQ028]: there is no object in this file"), "{args:?} {file}: {stderr}");
+            assert!(stderr.contains(&format!("--> {file}:{location}\n")), "{args:?} {file}: {stderr}");
         }
-        assert_eq!(run(words, "comments.yaml").success(), run(words, "values.yaml").success());
+        assert_eq!(run(args, "comments.yaml").success(), run(args, "values.yaml").success());
     }
     let client = ["client", "--lang", "go", "--from", "same-namespace", "-f"];
-    for words in [&["addresses", "-f"][..], &client, &["survives", "-f"], &["plan", "values.yaml"]] {
-        let is_warned = |file| run(words, file).stderr.contains("is empty, so the default cluster");
-        assert!(is_warned("comments.yaml") && is_warned("null.yaml") && !is_warned("values.yaml"), "{words:?}");
-        assert_eq!(is_warned("empty.yaml"), ["addresses", "client"].contains(&words[0]), "{words:?}");
+    for args in [&["addresses", "-f"][..], &client, &["survives", "-f"], &["plan", "values.yaml"]] {
+        let is_warned = |file| run(args, file).stderr.contains("is empty, so the default cluster");
+        assert!(is_warned("comments.yaml") && is_warned("null.yaml") && !is_warned("values.yaml"), "{args:?}");
+        assert_eq!(is_warned("empty.yaml"), ["addresses", "client"].contains(&args[0]), "{args:?}");
     }
     for file in ["empty.yaml", "off.yaml", "comments.yaml"] {
         assert_eq!(run(&["render", "-f"], file).success(), run(&["render", "-f"], "values.yaml").success());
@@ -78,7 +79,7 @@ fn a_file_that_a_failed_command_left_is_no_cluster_of_defaults() {
 }
 
 #[test]
-fn a_cluster_that_reads_as_text_is_not_left_out_in_silence() {
+fn a_cluster_document_that_parses_as_a_string_is_an_error() {
     for space in ["", "\u{a0}"] {
         let cluster = format!("apiVersion:{space}rmq.dev/v1alpha1\nkind:{space}RocketMQCluster\n");
         let stderr = rmq(["post-render"]).stdin(format!("kind: Pod\n---\n{cluster}")).run().failure();

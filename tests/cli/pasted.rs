@@ -2,9 +2,9 @@
 
 use serde::Deserialize;
 use serde_json::{Value, json};
+use support::TempDir;
 
-use crate::call::rmq;
-use crate::folder::Folder;
+use crate::rmq;
 
 const HEALTHY: &str = include_str!("../data/lint/healthy.yaml");
 const PROMPT: &str = "[root@master ~]# kubectl get all -o yaml\n";
@@ -39,15 +39,15 @@ fn pasted_forms(text: &str) -> Vec<(String, &'static str)> {
 }
 
 #[test]
-fn every_command_reads_the_manifests_and_names_what_it_left_out() {
-    let folder = Folder::new().with("clean.yaml", HEALTHY);
-    for words in [&["addresses", "-f", "-"][..], &["survives", "-f", "-"], &["plan", "clean.yaml", "-"]] {
-        let run = |text: &str| rmq(words).in_folder(folder.path()).stdin(text).run();
+fn every_command_reads_the_manifests_and_reports_the_ignored_text() {
+    let dir = TempDir::new().with_file("clean.yaml", HEALTHY);
+    for args in [&["addresses", "-f", "-"][..], &["survives", "-f", "-"], &["plan", "clean.yaml", "-"]] {
+        let run = |text: &str| rmq(args).current_dir(dir.path()).stdin(text).run();
         let clean = run(HEALTHY);
         for (text, cause) in pasted_forms(HEALTHY) {
-            let answer = run(&text);
-            assert_eq!((answer.code, &answer.stdout), (clean.code, &clean.stdout), "{words:?} {text}");
-            assert!(answer.stderr.contains(cause), "{words:?}: {}", answer.stderr);
+            let output = run(&text);
+            assert_eq!((output.code, &output.stdout), (clean.code, &clean.stdout), "{args:?} {text}");
+            assert!(output.stderr.contains(cause), "{args:?}: {}", output.stderr);
         }
     }
 }
@@ -55,20 +55,20 @@ fn every_command_reads_the_manifests_and_names_what_it_left_out() {
 #[test]
 fn lint_points_into_the_original_text() {
     for (text, cause) in pasted_forms(&HEALTHY.replace("brokerId=0", "brokerIP1=127.0.0.1")) {
-        let folder = Folder::new().with("a.yaml", &text);
-        let answer = rmq(["lint", ".", "--message-format", "json"]).in_folder(folder.path()).run();
-        let findings: Vec<Value> = answer.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-        assert!(findings.len() == 2 && answer.stdout.contains(cause), "{}", answer.all());
-        let fault = findings.iter().find(|finding| finding["code"] == "RMQ510").unwrap();
-        let offset = |key: &str| usize::try_from(fault[key].as_u64().unwrap()).unwrap();
-        assert!(text.get(offset("offset")..offset("end")).unwrap().contains("127.0.0.1"), "{fault}");
+        let dir = TempDir::new().with_file("a.yaml", &text);
+        let output = rmq(["lint", ".", "--message-format", "json"]).current_dir(dir.path()).run();
+        let findings: Vec<Value> = output.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+        assert!(findings.len() == 2 && output.stdout.contains(cause), "{}", output.transcript());
+        let loopback = findings.iter().find(|finding| finding["code"] == "RMQ510").unwrap();
+        let offset = |key: &str| usize::try_from(loopback[key].as_u64().unwrap()).unwrap();
+        assert!(text.get(offset("offset")..offset("end")).unwrap().contains("127.0.0.1"), "{loopback}");
     }
 }
 
 #[test]
 fn incomplete_input_is_an_error_in_every_command() {
-    let folder = Folder::new().with("clean.yaml", HEALTHY);
-    for (text, want) in [
+    let dir = TempDir::new().with_file("clean.yaml", HEALTHY);
+    for (text, expected) in [
         (lists(HEALTHY).concat(), "error[RMQ002]: two objects have no `---`"),
         (HEALTHY.replacen("\n---\n", "\n", 2), "error[RMQ002]: two objects have no `---`"),
         (
@@ -85,11 +85,11 @@ fn incomplete_input_is_an_error_in_every_command() {
         (format!("// exported\n{:#}", objects(HEALTHY)[0]), "error[RMQ001]: this is no comment in YAML"),
         ("No resources found in mq namespace.\n".to_owned(), "error[RMQ028]"),
     ] {
-        for words in
+        for args in
             [&["lint", "-"][..], &["addresses", "-f", "-"], &["survives", "-f", "-"], &["plan", "clean.yaml", "-"]]
         {
-            let answer = rmq(words).in_folder(folder.path()).stdin(text.as_str()).run();
-            assert!(answer.code > 0 && answer.all().contains(want), "{words:?}: {}", answer.all());
+            let output = rmq(args).current_dir(dir.path()).stdin(text.as_str()).run();
+            assert!(output.code > 0 && output.transcript().contains(expected), "{args:?}: {}", output.transcript());
         }
     }
 }
@@ -108,7 +108,7 @@ fn values_and_exports_are_read_below_other_lines() {
 }
 
 #[test]
-fn commands_that_return_their_input_name_the_line() {
+fn commands_that_rewrite_their_input_reject_a_shell_prompt() {
     let stderr = rmq(["post-render", "--harden"]).stdin(format!("{PROMPT}{HEALTHY}")).run().failure();
     assert!(stderr.starts_with("error[RMQ049]: this line is a shell prompt"), "{stderr}");
     let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: coredns}\ndata: {Corefile: \".:53 {\\n}\\n\"}\n";

@@ -1,5 +1,6 @@
-use crate::call::rmq;
-use crate::folder::Folder;
+use support::TempDir;
+
+use crate::rmq;
 
 fn documents(stream: &str) -> usize {
     stream.matches("---\n# Source: rmq/templates/").count()
@@ -7,9 +8,9 @@ fn documents(stream: &str) -> usize {
 
 #[test]
 fn an_error_in_values_prints_no_manifest() {
-    let folder = Folder::new().with("values.yaml", "# mine\nnonsense: 1\n");
+    let dir = TempDir::new().with_file("values.yaml", "# mine\nnonsense: 1\n");
     let call = |format: &str| {
-        rmq(["render", "-f", "values.yaml", "--message-format", format]).in_folder(folder.path()).run().failure()
+        rmq(["render", "-f", "values.yaml", "--message-format", format]).current_dir(dir.path()).run().failure()
     };
     let text = call("text");
     assert!(text.starts_with("error[RMQ010]: ") && text.contains("--> values.yaml:2:1\n"), "{text}");
@@ -19,14 +20,14 @@ fn an_error_in_values_prints_no_manifest() {
 }
 
 #[test]
-fn a_string_in_place_of_a_list_is_not_taken_for_a_missing_space() {
+fn a_string_in_place_of_a_list_is_not_mistaken_for_a_missing_space() {
     let error = |values: &str| rmq(["render", "-f", "-"]).stdin(values).run().failure();
     assert!(error("namesrv: {join: 'old-0:9876;old-1:9876'}").contains("help: write a list"));
     assert!(error("namesrv:\n  replicas:3\n").contains("space"));
 }
 
 #[test]
-fn colour_is_asked_for_or_absent() {
+fn colour_is_off_in_a_pipe_unless_forced() {
     let failing = || rmq(["render", "-f", "missing.yaml"]);
     assert!(!failing().run().failure().contains('\u{1b}'));
     assert!(failing().env("CLICOLOR_FORCE", "1").run().failure().contains('\u{1b}'));
@@ -35,7 +36,7 @@ fn colour_is_asked_for_or_absent() {
 }
 
 #[test]
-fn every_form_holds_every_object() {
+fn every_output_format_contains_every_object() {
     let yaml = rmq(["render", "mq", "-n", "prod"]).run().success();
     let names = rmq(["render", "mq", "-n", "prod", "-o", "name"]).run().success();
     let json = rmq(["render", "mq", "-n", "prod", "-o", "json"]).run().success();
@@ -47,12 +48,12 @@ fn every_form_holds_every_object() {
 }
 
 #[test]
-fn next_steps_are_for_terminals() {
+fn next_steps_are_printed_only_on_a_terminal() {
     assert_eq!(rmq(["render", "-o", "name"]).run().stderr, "");
 }
 
 #[test]
-fn only_takes_what_it_names() {
+fn the_only_flag_selects_the_named_objects() {
     let one = rmq(["render", "--only", "StatefulSet/rocketmq-broker", "-o", "name"]).run().success();
     assert_eq!(one, "statefulset.apps/rocketmq-broker\n");
     let both = rmq(["render", "--only", "broker,namesrv"]).run().success();
@@ -60,21 +61,21 @@ fn only_takes_what_it_names() {
 }
 
 #[test]
-fn only_that_selects_nothing_is_an_error() {
+fn the_only_flag_fails_if_it_selects_nothing() {
     let stderr = rmq(["render", "--only", "Service/none"]).run().failure();
     assert!(stderr.starts_with("error[RMQ020]: "), "{stderr}");
 }
 
 #[test]
-fn values_can_be_shown_instead() {
+fn show_values_prints_values_instead_of_manifests() {
     let values = rmq(["render", "--show-values"]).run().success();
     assert!(values.contains("mode: controller") && documents(&values) == 0, "{values}");
 }
 
 #[test]
-fn a_reader_that_has_read_enough_is_no_failure() {
-    for words in [&["render"][..], &["render", "-o", "json"], &["schema"], &["--help"]] {
-        assert_eq!(rmq(words).run_unread(), (0, String::new()), "{words:?}");
+fn a_broken_pipe_is_not_a_failure() {
+    for args in [&["render"][..], &["render", "-o", "json"], &["schema"], &["--help"]] {
+        assert_eq!(rmq(args).run_with_closed_stdout(), (0, String::new()), "{args:?}");
     }
 }
 
@@ -82,7 +83,7 @@ fn a_reader_that_has_read_enough_is_no_failure() {
 #[test]
 fn a_full_disk_is_a_failure() {
     let script = format!("exec {} render > /dev/full", env!("CARGO_BIN_EXE_rmq"));
-    let stderr = crate::call::program(std::path::Path::new("/bin/sh"), ["-c", &script]).run().failure();
+    let stderr = support::Invocation::new("/bin/sh", ["-c", &script]).run().failure();
     assert!(stderr.contains("cannot write `<stdout>`: the disk is full"), "{stderr}");
 }
 
@@ -90,8 +91,8 @@ fn a_full_disk_is_a_failure() {
 fn secrets_are_shown_in_no_format() {
     let values = "console:\n  extraEnv:\n    - {name: A, value: hunter2, nonsense: 1}\n  password: hunter2\n";
     for format in ["text", "concise", "json"] {
-        let words = ["render", "-f", "-", "--set", "acl.password=hunter2", "--message-format", format];
-        let stderr = rmq(words).stdin(values).run().failure();
+        let args = ["render", "-f", "-", "--set", "acl.password=hunter2", "--message-format", format];
+        let stderr = rmq(args).stdin(values).run().failure();
         assert!(stderr.contains("RMQ010") && !stderr.contains("hunter2"), "{stderr}");
     }
 }

@@ -1,11 +1,11 @@
-//! `rmq post-render` as a function of kustomize and kpt: a `ResourceList` on stdin.
+//! `rmq post-render` as a KRM function for kustomize and kpt: a `ResourceList` on stdin.
 
 use std::path::Path;
 
 use serde::Deserialize;
+use support::TempDir;
 
-use crate::call::rmq;
-use crate::folder::Folder;
+use crate::rmq;
 
 const HEAD: &str = "\
 apiVersion: config.kubernetes.io/v1
@@ -51,8 +51,8 @@ fn list(parts: &[&str]) -> String {
     [&[HEAD], parts].concat().concat()
 }
 
-/// Returns what stands before the results, and the results.
-fn done(text: &str) -> (String, String) {
+/// Runs `post-render`, and returns the output before `results:` and after it.
+fn post_render(text: &str) -> (String, String) {
     let printed = rmq(["post-render"]).stdin(text).run().success();
     match printed.split_once("results:\n") {
         Some((list, results)) => (list.to_owned(), results.to_owned()),
@@ -61,7 +61,7 @@ fn done(text: &str) -> (String, String) {
 }
 
 #[test]
-fn a_list_without_anything_to_do_keeps_every_byte() {
+fn a_list_that_needs_no_change_keeps_every_byte() {
     for text in [list(&[WEB, TAIL]), list(&[WEB]).replace('\n', "\r\n"), format!("{HEAD}- null\n- 1\n")] {
         assert_eq!(rmq(["post-render"]).stdin(text.as_str()).run().success(), text);
     }
@@ -69,27 +69,27 @@ fn a_list_without_anything_to_do_keeps_every_byte() {
 
 #[test]
 fn clusters_are_expanded_between_items_that_keep_their_bytes() {
-    let (text, results) = done(&list(&[WEB, CLUSTER, SENTINEL, TAIL]));
+    let (text, results) = post_render(&list(&[WEB, CLUSTER, SENTINEL, TAIL]));
     let inner = text.strip_prefix(&list(&[WEB, "# about mq\n"])).and_then(|text| text.strip_suffix(TAIL));
     let inner = inner.expect("both kept");
     assert!(inner.starts_with("- apiVersion: v1\n  kind: ServiceAccount\n"), "{inner}");
-    let (objects, teams) =
+    let (objects, annotated) =
         (inner.matches("\n  kind: ").count(), inner.matches("\n      example.com/team: a\n").count());
-    assert!(objects == 16 && teams >= objects, "{inner}");
-    // Each would stand for the item, or for the file, that the cluster came from.
+    assert!(objects == 16 && annotated >= objects, "{inner}");
+    // These annotations identify the source item and file of the cluster, so the generated objects must not copy them.
     assert!(
         !text.contains("RocketMQCluster") && !inner.contains("config.k8s.io") && !inner.contains("kubernetes.io/path")
     );
-    let want = "- message: \"expanded: 16 objects: ServiceAccount/mq, ";
-    assert!(results.starts_with(want), "{results}");
-    let place = "  resourceRef:\n    apiVersion: rmq.dev/v1alpha1\n    kind: RocketMQCluster\n    name: mq\n  \
+    let expected = "- message: \"expanded: 16 objects: ServiceAccount/mq, ";
+    assert!(results.starts_with(expected), "{results}");
+    let reference = "  resourceRef:\n    apiVersion: rmq.dev/v1alpha1\n    kind: RocketMQCluster\n    name: mq\n  \
                  file:\n    path: mq.yaml\n    index: 0\n";
-    assert!(results.ends_with(place), "{results}");
+    assert!(results.ends_with(reference), "{results}");
 }
 
 #[test]
-fn the_objects_are_those_of_a_stream() {
-    let (text, _) = done(&list(&[CLUSTER]));
+fn a_list_and_a_stream_expand_to_the_same_objects() {
+    let (text, _) = post_render(&list(&[CLUSTER]));
     let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata:\n  name: mq\n  annotations: \
                    {example.com/team: a}\nspec: {console: {enabled: false}}\n";
     let stream = rmq(["post-render"]).stdin(cluster).run().success();
@@ -102,8 +102,8 @@ fn the_objects_are_those_of_a_stream() {
 }
 
 #[test]
-fn passes_work_by_the_function_config_and_twice_is_once() {
-    let (text, results) = done(&list(&[WEB, CLUSTER, CONFIG]));
+fn passes_follow_the_function_config_and_are_idempotent() {
+    let (text, results) = post_render(&list(&[WEB, CLUSTER, CONFIG]));
     assert!(text.starts_with(&list(&[&WEB.replace("nginx:1.27", "\"mirror.local/nginx:1.27\"")])), "{text}");
     assert!(text.ends_with(CONFIG) && text.contains("image: mirror.local/apache/rocketmq:"), "{text}");
     let web = "- message: \"changed by the pass images: \\\"nginx:1.27\\\" -> \\\"mirror.local/nginx:1.27\\\"; its Pods \
@@ -115,7 +115,7 @@ fn passes_work_by_the_function_config_and_twice_is_once() {
     assert_eq!(rmq(["post-render"]).stdin(once.as_str()).run().success(), once);
 }
 
-/// Returns the objects of a stream, or the items of a list, in an order of their own.
+/// Returns the objects of a stream, or the items of a list, as sorted JSON.
 fn objects(text: &str) -> Vec<String> {
     let documents = serde_yaml::Deserializer::from_str(text).map(|part| serde_json::Value::deserialize(part).unwrap());
     let mut objects: Vec<String> = documents
@@ -128,25 +128,29 @@ fn objects(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn hardening_does_with_items_what_it_does_with_documents() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams");
+fn hardening_treats_list_items_like_documents() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams");
     for name in ["raft-chart.yaml", "controller-5.yaml", "operator.yaml"] {
-        let stream = std::fs::read_to_string(folder.join(name)).unwrap();
+        let stream = std::fs::read_to_string(dir.join(name)).unwrap();
         let items: Vec<String> = objects(&stream).iter().map(|object| format!("- {object}\n")).collect();
-        let given = HEAD.to_owned() + &items.concat();
-        let want = rmq(["post-render", "--harden"]).stdin(stream.as_str()).run().success();
-        let done = rmq(["post-render", "--harden"]).stdin(given.as_str()).run().success();
-        assert_eq!(objects(&done), objects(&want), "{name}");
-        let told = |text: &str| done.contains(text).then_some(()).ok_or_else(|| format!("{name}: {text}: {done}"));
-        told("changed by the pass security").unwrap();
-        told("left alone by the pass").unwrap();
-        told("PodDisruptionBudget").unwrap();
+        let input = HEAD.to_owned() + &items.concat();
+        let expected = rmq(["post-render", "--harden"]).stdin(stream.as_str()).run().success();
+        let hardened = rmq(["post-render", "--harden"]).stdin(input.as_str()).run().success();
+        assert_eq!(objects(&hardened), objects(&expected), "{name}");
+        let reports =
+            |text: &str| hardened.contains(text).then_some(()).ok_or_else(|| format!("{name}: {text}: {hardened}"));
+        reports("changed by the pass security").unwrap();
+        reports("left alone by the pass").unwrap();
+        reports("PodDisruptionBudget").unwrap();
         let config = CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
-        let configured = rmq(["post-render"]).stdin(given.clone() + &config).run().success();
-        assert_eq!(configured.replace(&config, ""), done, "{name}");
-        let one = CONFIG.replace("{images: {registry: mirror.local}}", "{passes: [security]}");
-        let one = rmq(["post-render"]).stdin(given + &one).run().success();
-        assert!(one.contains("seccompProfile") && !one.contains("podAntiAffinity: {req"), "{name}: {one}");
+        let configured = rmq(["post-render"]).stdin(input.clone() + &config).run().success();
+        assert_eq!(configured.replace(&config, ""), hardened, "{name}");
+        let single_pass = CONFIG.replace("{images: {registry: mirror.local}}", "{passes: [security]}");
+        let single_pass = rmq(["post-render"]).stdin(input + &single_pass).run().success();
+        assert!(
+            single_pass.contains("seccompProfile") && !single_pass.contains("podAntiAffinity: {req"),
+            "{name}: {single_pass}"
+        );
     }
 }
 
@@ -160,21 +164,21 @@ fn json_stays_json() {
 }
 
 #[test]
-fn a_cluster_that_is_a_tools_configuration_stays_and_its_objects_are_kept_up_to_date() {
-    for mark in ["config.kubernetes.io/local-config: 'true'", "config.kubernetes.io/function: '{}'"] {
-        let cluster = CLUSTER.replace("example.com/team: a", mark);
-        let (once, _) = done(&list(&[&cluster, TAIL]));
+fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
+    for annotation in ["config.kubernetes.io/local-config: 'true'", "config.kubernetes.io/function: '{}'"] {
+        let cluster = CLUSTER.replace("example.com/team: a", annotation);
+        let (once, _) = post_render(&list(&[&cluster, TAIL]));
         assert!(once.starts_with(&list(&[&cluster, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{once}");
-        let (twice, results) = done(&once);
+        let (twice, results) = post_render(&once);
         assert_eq!(twice, once);
         assert!(results.contains("expanded: 16 objects"), "{results}");
-        // An object that an earlier run left, with the file that the orchestrator read it from.
+        // An object from an earlier run, with the path annotation that the orchestrator added when it read the file.
         let (before, toolbox) = once.split_once("    name: mq-toolbox\n").unwrap();
         let path = "    annotations:\n      config.kubernetes.io/path: t.yaml\n";
         let old = [before, "    name: mq-toolbox\n", &toolbox.replacen("    annotations:\n", path, 1)].concat();
         let old = old.replacen("    replicas: 1\n", "    replicas: 7\n", 1);
         assert_ne!(old, once);
-        let (renewed, _) = done(&old);
+        let (renewed, _) = post_render(&old);
         assert_eq!(renewed.matches("name: mq-toolbox\n").count(), once.matches("name: mq-toolbox\n").count());
         assert!(renewed.contains("config.kubernetes.io/path: t.yaml") && !renewed.contains("replicas: 7"), "{renewed}");
     }
@@ -182,18 +186,18 @@ fn a_cluster_that_is_a_tools_configuration_stays_and_its_objects_are_kept_up_to_
 
 #[test]
 fn a_cluster_as_function_config_is_expanded_once() {
-    let given = CLUSTER.replace("# about mq\n- ", "functionConfig:\n  ");
+    let function_config = CLUSTER.replace("# about mq\n- ", "functionConfig:\n  ");
     for (before, kept) in [(String::new(), ""), (TAIL.to_owned(), TAIL)] {
-        let (text, _) = done(&list(&[&before, &given]));
+        let (text, _) = post_render(&list(&[&before, &function_config]));
         assert!(text.starts_with(&list(&[kept, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{text}");
         assert_eq!(text.matches("\n  kind: StatefulSet\n").count(), 3, "{text}");
     }
-    let (both, _) = done(&list(&[CLUSTER, &given]));
+    let (both, _) = post_render(&list(&[CLUSTER, &function_config]));
     assert_eq!(both.matches("\n  kind: StatefulSet\n").count(), 3, "{both}");
 }
 
 #[test]
-fn a_failure_gives_the_items_back_with_the_reason() {
+fn a_failure_returns_the_items_with_an_error_result() {
     let wrong = CLUSTER.replace("console", "konsole");
     let inner = CLUSTER.replace("# about mq\n", "").replace('\n', "\n  ");
     let nested = format!("- apiVersion: v1\n  kind: List\n  items:\n  {}\n", inner.trim_end());
@@ -208,9 +212,9 @@ fn a_failure_gives_the_items_back_with_the_reason() {
         (&[WEB, data], "RMQ008", ""),
     ] {
         let text = list(parts);
-        let answer = rmq(["post-render"]).stdin(text.as_str()).run();
-        let results = answer.stdout.strip_prefix(&text).unwrap_or_else(|| panic!("{}", answer.all()));
-        assert!(answer.code == 2 && answer.stderr.contains(code), "{}", answer.all());
+        let output = rmq(["post-render"]).stdin(text.as_str()).run();
+        let results = output.stdout.strip_prefix(&text).unwrap_or_else(|| panic!("{}", output.transcript()));
+        assert!(output.code == 2 && output.stderr.contains(code), "{}", output.transcript());
         assert!(results.starts_with("results:\n- message: ") && results.contains("  severity: error\n"), "{results}");
         assert!(results.contains(&format!("    code: {code}\n")), "{results}");
         assert!(field.is_empty() || results.contains(&format!("    path: {field}\n")), "{results}");
@@ -222,28 +226,32 @@ fn a_failure_gives_the_items_back_with_the_reason() {
 #[test]
 fn a_warning_is_a_result_too() {
     let warned = CLUSTER.replace("{console: {enabled: false}}", "{namesrv: {replicas: 1}}");
-    let (_, results) = done(&list(&[&warned]));
+    let (_, results) = post_render(&list(&[&warned]));
     assert!(results.contains("  severity: warning\n") && results.contains("expanded: "), "{results}");
 }
 
 #[test]
-fn a_file_beside_the_function_config_must_say_the_same() {
-    let folder = Folder::new()
-        .with("same.yaml", "images: {registry: mirror.local}\n")
-        .with("other.yaml", "images: {registry: other.local}\n");
+fn a_config_file_must_match_the_function_config() {
+    let dir = TempDir::new()
+        .with_file("same.yaml", "images: {registry: mirror.local}\n")
+        .with_file("other.yaml", "images: {registry: other.local}\n");
     let call = |file: &str| {
-        let words = ["post-render", "--config", file];
-        rmq(words).in_folder(folder.path()).stdin(list(&[WEB, CONFIG])).run()
+        let args = ["post-render", "--config", file];
+        rmq(args).current_dir(dir.path()).stdin(list(&[WEB, CONFIG])).run()
     };
     assert!(call("same.yaml").success().contains("mirror.local/nginx"));
     let other = call("other.yaml");
-    assert!(other.code == 2 && other.stderr.contains("RMQ015") && other.stdout.contains("RMQ015"), "{}", other.all());
+    assert!(
+        other.code == 2 && other.stderr.contains("RMQ015") && other.stdout.contains("RMQ015"),
+        "{}",
+        other.transcript()
+    );
 }
 
 #[test]
-fn a_list_that_cannot_be_edited_is_written_anew_and_says_so() {
+fn a_list_that_cannot_be_edited_in_place_is_reserialized_and_reported() {
     let anchored = WEB.replace("containers: [{", "containers: [&web {") + &TAIL.replace("last}", "last}, x: *web");
-    let (text, results) = done(&list(&[&anchored, CONFIG]));
+    let (text, results) = post_render(&list(&[&anchored, CONFIG]));
     assert!(text.contains("image: mirror.local/nginx:1.27") && text.contains("image: nginx:1.27"), "{text}");
     assert!(
         results.contains("written anew, without the comments inside it: an anchor or alias stands there"),
@@ -252,16 +260,16 @@ fn a_list_that_cannot_be_edited_is_written_anew_and_says_so() {
 }
 
 #[test]
-fn no_result_repeats_a_secret() {
+fn no_result_leaks_a_secret() {
     let secret =
         CLUSTER.replace("{console: {enabled: false}}", "{console: {auth: {password: m4rk3r}}, broker: {x: m4rk3r}}");
     let secret =
         secret.replace("broker: {x: m4rk3r}", "broker: {configUnchecked: {adminPassword: m4rk3r, brokerName: a}}");
     for format in ["text", "concise", "json"] {
-        let words = ["post-render", "--message-format", format, "--report", "-"];
-        let answer = rmq(words).stdin(list(&[&secret])).run();
-        let (items, results) = answer.stdout.split_once("results:\n").expect("results");
-        assert!(answer.code == 2 && items == list(&[&secret]), "{}", answer.all());
-        assert!(!results.contains("m4rk3r") && !answer.stderr.contains("m4rk3r"), "{}", answer.all());
+        let args = ["post-render", "--message-format", format, "--report", "-"];
+        let output = rmq(args).stdin(list(&[&secret])).run();
+        let (items, results) = output.stdout.split_once("results:\n").expect("results");
+        assert!(output.code == 2 && items == list(&[&secret]), "{}", output.transcript());
+        assert!(!results.contains("m4rk3r") && !output.stderr.contains("m4rk3r"), "{}", output.transcript());
     }
 }

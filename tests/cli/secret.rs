@@ -1,10 +1,10 @@
-//! One secret goes through every command, every format and every way to fail: it stands in manifests and nowhere else.
+//! One secret goes through every command, format and failure mode. It may appear only in the rendered manifests.
 
 use rmq::diagnostic::redact::is_name;
 use rmq::rocketmq::keys::{ConfigFile, Table};
+use support::{CommandOutput, TempDir};
 
-use crate::call::{Answer, rmq};
-use crate::folder::Folder;
+use crate::rmq;
 
 const SECRET: &str = "m4rk3rS3cr3t";
 const FORMATS: [&str; 3] = ["text", "concise", "json"];
@@ -38,8 +38,8 @@ console:
       value: m4rk3rS3cr3t
 "#;
 
-/// What makes the same values fail, each in its own way: they go on below the variable of the sidecar.
-const FAULTS: &[&str] = &[
+/// Suffixes that each make `VALUES` invalid in a different way. They follow the sidecar's last environment variable.
+const INVALID_SUFFIXES: &[&str] = &[
     "nonsense: 1\n",
     "  password: m4rk3rS3cr3t\n",
     "    - {name: C, value: m4rk3rS3cr3t, valu: m4rk3rS3cr3t}\n",
@@ -63,7 +63,7 @@ const FAULTS: &[&str] = &[
     "patches: [{target: {kind: A}, strategic: {stringData: {a: m4rk3rS3cr3t}}}]\n",
 ];
 
-/// Commands that print nothing in which a secret belongs.
+/// Commands whose output must never contain a secret.
 const COMMANDS: &[&[&str]] = &[
     &["render", "-o", "name"],
     &["render", "--show-values"],
@@ -76,7 +76,7 @@ const COMMANDS: &[&[&str]] = &[
     &["coredns", "zone"],
 ];
 
-/// Manifests of others, with the secret wherever a stream may hold one.
+/// Third-party manifests with the secret in every field that may hold one.
 const STREAM: &str = r#"apiVersion: v1
 kind: Secret
 metadata: {name: a}
@@ -107,7 +107,7 @@ spec:
         volumeMounts: [{name: conf, mountPath: /conf}]
 "#;
 
-/// Documents that are wrong, each in its own way.
+/// Documents that are each invalid in a different way.
 const BROKEN: &[&str] = &[
     "---\nkind: Secret\ndata: {a: m4rk3rS3cr3t\n",
     "---\nkind: Secret\nstringData:\n  rocketmq: m4rk3rS3cr3t: m4rk3rS3cr3t\n",
@@ -127,27 +127,27 @@ const COREFILE: &str = "\
 }
 ";
 
-fn is_hidden(answer: &Answer) -> bool {
-    !answer.all().contains(SECRET)
+fn is_hidden(output: &CommandOutput) -> bool {
+    !output.transcript().contains(SECRET)
 }
 
-fn call<'a>(words: &[&'a str], format: &'a str) -> Vec<&'a str> {
-    [words, &["-f", "-", "--message-format", format]].concat()
+fn stdin_args<'a>(args: &[&'a str], format: &'a str) -> Vec<&'a str> {
+    [args, &["-f", "-", "--message-format", format]].concat()
 }
 
 #[test]
-fn keys_of_rocketmq_that_hold_credentials() {
+fn credential_keys_of_rocketmq_are_recognized() {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
-    let mut found: Vec<&str> = Vec::new();
+    let mut actual: Vec<&str> = Vec::new();
     for table in Table::all() {
         for key in files.iter().flat_map(|file| table.keys(*file)).filter(|key| is_name(key.name)) {
-            if !found.contains(&key.name) {
-                found.push(key.name);
+            if !actual.contains(&key.name) {
+                actual.push(key.name);
             }
         }
     }
-    found.sort_unstable();
-    let want = [
+    actual.sort_unstable();
+    let expected = [
         "initAuthenticationUser",
         "innerClientAuthenticationCredentials",
         "metricsGrpcExporterHeader",
@@ -157,26 +157,26 @@ fn keys_of_rocketmq_that_hold_credentials() {
         "ossSecretKey",
         "tlsKeyPassword",
     ];
-    assert_eq!(found, want);
+    assert_eq!(actual, expected);
 }
 
 #[test]
-fn a_secret_stands_in_manifests_only() {
+fn a_secret_appears_only_in_manifests() {
     for format in FORMATS {
-        for words in [vec!["render"], vec!["render", "-o", "json"]] {
-            let answer = rmq(call(&words, format)).stdin(VALUES).run();
-            assert!(answer.code == 0 && answer.stdout.contains(SECRET), "{}", answer.all());
-            assert!(!answer.stderr.contains(SECRET), "{}", answer.all());
+        for args in [vec!["render"], vec!["render", "-o", "json"]] {
+            let output = rmq(stdin_args(&args, format)).stdin(VALUES).run();
+            assert!(output.code == 0 && output.stdout.contains(SECRET), "{}", output.transcript());
+            assert!(!output.stderr.contains(SECRET), "{}", output.transcript());
         }
-        for words in COMMANDS {
-            let answer = rmq(call(words, format)).stdin(VALUES).run();
-            assert!(answer.code == 0 && is_hidden(&answer), "{words:?}\n{}", answer.all());
+        for args in COMMANDS {
+            let output = rmq(stdin_args(args, format)).stdin(VALUES).run();
+            assert!(output.code == 0 && is_hidden(&output), "{args:?}\n{}", output.transcript());
         }
     }
 }
 
 #[test]
-fn what_is_no_secret_stays_readable() {
+fn text_around_a_secret_stays_readable() {
     let shown = rmq(["render", "--show-values", "-f", "-"]).stdin(VALUES).run().success();
     for text in [
         "example.com/link: \"https://me:********@example.com/\"",
@@ -188,20 +188,20 @@ fn what_is_no_secret_stays_readable() {
 }
 
 #[test]
-fn no_failure_repeats_a_secret() {
-    for fault in FAULTS {
+fn no_error_message_leaks_a_secret() {
+    for suffix in INVALID_SUFFIXES {
         for format in FORMATS {
-            for words in [vec!["render"], vec!["render", "--show-values"], vec!["images"]] {
-                let answer = rmq(call(&words, format)).stdin(format!("{VALUES}{fault}")).run();
-                assert!(is_hidden(&answer), "{fault}{}", answer.all());
-                assert!(answer.code == 2 || words != ["render"], "{fault}{}", answer.all());
+            for args in [vec!["render"], vec!["render", "--show-values"], vec!["images"]] {
+                let output = rmq(stdin_args(&args, format)).stdin(format!("{VALUES}{suffix}")).run();
+                assert!(is_hidden(&output), "{suffix}{}", output.transcript());
+                assert!(output.code == 2 || args != ["render"], "{suffix}{}", output.transcript());
             }
         }
     }
 }
 
 #[test]
-fn no_failure_of_a_set_expression_repeats_a_secret() {
+fn no_error_in_a_set_expression_leaks_a_secret() {
     for expression in [
         "acl.password=m4rk3rS3cr3t",
         "broker.extraEnv[0].value.x=m4rk3rS3cr3t",
@@ -217,23 +217,23 @@ fn no_failure_of_a_set_expression_repeats_a_secret() {
             }
         }
     }
-    for word in ["acl.password=m4rk3rS3cr3t", "a={\"password\":\"m4rk3rS3cr3t\"}", "a=Bearer m4rk3rS3cr3t"] {
-        let stderr = rmq(["render", "mq", word]).run().failure();
+    for arg in ["acl.password=m4rk3rS3cr3t", "a={\"password\":\"m4rk3rS3cr3t\"}", "a=Bearer m4rk3rS3cr3t"] {
+        let stderr = rmq(["render", "mq", arg]).run().failure();
         assert!(stderr.contains("unexpected") && !stderr.contains(SECRET), "{stderr}");
     }
 }
 
 #[test]
-fn no_report_tells_a_secret_of_others() {
+fn no_report_leaks_a_secret_of_third_party_manifests() {
     for harden in [&[][..], &["--harden"]] {
         for form in ["text", "json"] {
             for format in FORMATS {
-                let words = ["post-render", "--report", "-", "--report-format", form, "--message-format", format];
-                let done = rmq(words.iter().chain(harden)).stdin(STREAM).run();
-                assert!(done.code == 0 && done.stdout.contains(SECRET), "{}", done.all());
-                assert!(!done.stderr.contains(SECRET), "{}", done.stderr);
+                let args = ["post-render", "--report", "-", "--report-format", form, "--message-format", format];
+                let output = rmq(args.iter().chain(harden)).stdin(STREAM).run();
+                assert!(output.code == 0 && output.stdout.contains(SECRET), "{}", output.transcript());
+                assert!(!output.stderr.contains(SECRET), "{}", output.stderr);
                 for broken in BROKEN {
-                    let stderr = rmq(words.iter().chain(harden)).stdin(format!("{STREAM}{broken}")).run().stderr;
+                    let stderr = rmq(args.iter().chain(harden)).stdin(format!("{STREAM}{broken}")).run().stderr;
                     assert!(!stderr.is_empty() && !stderr.contains(SECRET), "{broken}\n{stderr}");
                 }
             }
@@ -242,29 +242,29 @@ fn no_report_tells_a_secret_of_others() {
 }
 
 #[test]
-fn the_results_of_a_resource_list_tell_no_secret() {
+fn the_results_of_a_resource_list_leak_no_secret() {
     let item = |line: &str| format!("{}{line}\n", if line.starts_with("apiVersion") { "- " } else { "  " });
     let items: String = STREAM.split("---\n").flat_map(str::lines).map(item).collect();
     let list = format!("apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n{items}");
-    let folder = Folder::new().with("config.yaml", "{harden: true, images: {registry: mirror.example}}");
-    let words = ["post-render", "--config", "config.yaml"];
-    let text = rmq(words).in_folder(folder.path()).stdin(list).run().success();
+    let dir = TempDir::new().with_file("config.yaml", "{harden: true, images: {registry: mirror.example}}");
+    let args = ["post-render", "--config", "config.yaml"];
+    let text = rmq(args).current_dir(dir.path()).stdin(list).run().success();
     let (_, results) = text.split_once("results:\n").expect("results");
     assert!(results.contains("mirror.example") && !results.contains(SECRET), "{results}");
 }
 
 #[test]
-fn a_corefile_is_compared_without_its_secrets() {
-    let folder = Folder::new().with("values.yaml", VALUES).with("Corefile", COREFILE);
-    let merge = |words: &[&str]| {
-        let words = [&["coredns", "merge", "mq", "-f", "values.yaml"], words].concat();
-        rmq(words).in_folder(folder.path()).run()
+fn a_corefile_diff_masks_secrets() {
+    let dir = TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", COREFILE);
+    let merge = |args: &[&str]| {
+        let args = [&["coredns", "merge", "mq", "-f", "values.yaml"], args].concat();
+        rmq(args).current_dir(dir.path()).run()
     };
     let diff = merge(&["Corefile", "--diff"]).success();
     assert!(diff.contains(" credentials ********\n") && diff.contains("+        10.0.0.1 "), "{diff}");
     for (part, broken) in [("root", "root {"), ("    }\n}", "}"), ("    etcd {\n", "")] {
-        let folder = Folder::new().with("values.yaml", VALUES).with("Corefile", COREFILE.replace(part, broken));
-        let answer = rmq(["coredns", "merge", "mq", "-f", "values.yaml", "Corefile"]).in_folder(folder.path()).run();
-        assert!(!answer.stderr.contains(SECRET), "{}", answer.stderr);
+        let dir = TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", COREFILE.replace(part, broken));
+        let output = rmq(["coredns", "merge", "mq", "-f", "values.yaml", "Corefile"]).current_dir(dir.path()).run();
+        assert!(!output.stderr.contains(SECRET), "{}", output.stderr);
     }
 }

@@ -1,10 +1,10 @@
 //! `kubectl get all -A` can hold several clusters. The servers of one must not count for another.
 
-use crate::call::rmq;
+use crate::rmq;
 use crate::survives::report;
 
 /// Returns a default cluster `a`, followed by a cluster `b` with other values.
-fn two(namespaces: [&str; 2], values: &str) -> String {
+fn two_clusters(namespaces: [&str; 2], values: &str) -> String {
     let first = rmq(["render", "-q", "a", "-n", namespaces[0]]).run().stdout;
     let second = rmq(["render", "-q", "b", "-n", namespaces[1], "--set", values]).run().stdout;
     format!("{first}---\n{second}")
@@ -14,7 +14,7 @@ fn two(namespaces: [&str; 2], values: &str) -> String {
 fn survives_reports_the_worst_cluster() {
     for namespaces in [["one", "two"], ["mq", "mq"]] {
         for values in ["namesrv.replicas=1", "mode=standalone"] {
-            let (code, text) = report(&two(namespaces, values), "");
+            let (code, text) = report(&two_clusters(namespaces, values), "");
             assert_eq!(code, 1, "{text}");
             assert!(text.contains("producers cannot send until recovery"), "{text}");
             assert!(text.contains(&format!("that of the cluster with {}/b-broker", namespaces[1])), "{text}");
@@ -24,22 +24,22 @@ fn survives_reports_the_worst_cluster() {
 
 #[test]
 fn a_failed_pod_affects_only_its_own_cluster() {
-    let input = two(["one", "two"], "namesrv.replicas=1");
+    let input = two_clusters(["one", "two"], "namesrv.replicas=1");
     assert_eq!(report(&input, "a-broker-0").0, 0);
     assert_eq!(report(&input, "b-namesrv-0").0, 1);
 }
 
 #[test]
 fn clusters_that_share_their_name_servers_are_one() {
-    let joined = two(["mq", "mq"], "namesrv.replicas=1");
+    let joined = two_clusters(["mq", "mq"], "namesrv.replicas=1");
     let joined = joined.replace("b-namesrv-0.b-namesrv-headless", "a-namesrv-0.a-namesrv-headless");
     assert!(!report(&joined, "").1.contains("several independent clusters"));
 }
 
 #[test]
-fn addresses_describes_one_cluster_and_says_which() {
-    let input = two(["one", "two"], "broker.groups=2");
-    let addresses = |words: &[&str]| rmq([&["addresses", "-f", "-"], words].concat()).stdin(input.as_str()).run();
+fn addresses_describes_one_cluster_and_names_it() {
+    let input = two_clusters(["one", "two"], "broker.groups=2");
+    let addresses = |args: &[&str]| rmq([&["addresses", "-f", "-"], args].concat()).stdin(input.as_str()).run();
     let first = addresses(&[]);
     assert!(first.stdout.contains("a-namesrv-0") && !first.stdout.contains("b-namesrv-0"), "{}", first.stdout);
     assert!(first.stderr.contains("2 independent clusters: showing the one with one/a-broker"), "{}", first.stderr);
@@ -51,19 +51,23 @@ fn addresses_describes_one_cluster_and_says_which() {
 }
 
 #[test]
-fn of_several_cluster_documents_none_is_used_silently() {
+fn no_cluster_document_is_chosen_silently() {
     let cluster = |name: &str, spec: &str| {
         format!("{{apiVersion: rmq.dev/v1alpha1, kind: RocketMQCluster, metadata: {{name: {name}}}, spec: {spec}}}")
     };
     let (a, b) = (cluster("a", "{}"), cluster("b", "{mode: standalone}"));
     for input in [format!("---\n{a}\n---\n{b}\n"), format!("apiVersion: v1\nkind: List\nitems:\n- {a}\n- {b}\n")] {
-        let run = |words: &[&str]| rmq([words, &["-f", "-"]].concat()).stdin(input.as_str()).run();
+        let run = |args: &[&str]| rmq([args, &["-f", "-"]].concat()).stdin(input.as_str()).run();
         let worst = run(&["survives"]);
-        assert!(worst.code == 1 && worst.stderr.contains("showing RocketMQCluster b"), "{}", worst.all());
+        assert!(worst.code == 1 && worst.stderr.contains("showing RocketMQCluster b"), "{}", worst.transcript());
         assert_eq!(run(&["survives", "a"]).code, 0);
         assert_eq!(run(&["survives", "--without", "a-broker-0"]).code, 0);
         assert!(run(&["addresses"]).stderr.contains("2 independent clusters: showing RocketMQCluster a"));
         let second = run(&["addresses", "b"]);
-        assert!(second.stdout.contains("b-broker-0") && !second.stderr.contains("independent"), "{}", second.all());
+        assert!(
+            second.stdout.contains("b-broker-0") && !second.stderr.contains("independent"),
+            "{}",
+            second.transcript()
+        );
     }
 }

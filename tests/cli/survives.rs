@@ -1,36 +1,36 @@
-use crate::call::rmq;
+use crate::rmq;
 
-fn answer(file: &str) -> String {
-    let said = rmq(["survives", "-q", "-o", "json", "-f", file]).run();
-    assert!([0, 1].contains(&said.code), "{file}: {}", said.stderr);
-    said.stdout
+fn json_report(file: &str) -> String {
+    let output = rmq(["survives", "-q", "-o", "json", "-f", file]).run();
+    assert!([0, 1].contains(&output.code), "{file}: {}", output.stderr);
+    output.stdout
 }
 
 #[test]
-fn manifests_fare_as_the_values_that_they_came_from() {
+fn manifests_get_the_same_verdict_as_their_values() {
     let examples = std::fs::read_dir("examples").unwrap().map(|entry| entry.unwrap().path());
     let mut count = 0;
-    for values in examples.filter(|path| path.extension().is_some_and(|ending| ending == "yaml")) {
+    for values in examples.filter(|path| path.extension().is_some_and(|extension| extension == "yaml")) {
         let manifests = format!("tests/data/golden/{}", values.file_name().unwrap().to_string_lossy());
-        assert_eq!(answer(&manifests), answer(&values.to_string_lossy()), "{manifests}");
+        assert_eq!(json_report(&manifests), json_report(&values.to_string_lossy()), "{manifests}");
         count += 1;
     }
     assert!(count > 10);
 }
 
 #[test]
-fn a_warning_is_said_once_for_both_answers() {
-    let said = rmq(["survives", "-f", "src/analysis/lint/checks/page_cache_starved/bad.yaml"]).run();
-    assert_eq!(said.stdout.matches("If any ").count(), 2, "{}", said.stdout);
-    assert_eq!(said.stderr.matches("warning[RMQ307]").count(), 1, "{}", said.stderr);
+fn a_warning_is_printed_once_for_both_verdicts() {
+    let output = rmq(["survives", "-f", "src/analysis/lint/checks/page_cache_starved/bad.yaml"]).run();
+    assert_eq!(output.stdout.matches("If any ").count(), 2, "{}", output.stdout);
+    assert_eq!(output.stderr.matches("warning[RMQ307]").count(), 1, "{}", output.stderr);
 }
 
 /// Returns the exit code and the text for values or manifests.
 pub(crate) fn report(input: &str, without: &str) -> (i32, String) {
     let without = if without.is_empty() { vec![] } else { vec!["--without", without] };
-    let said = rmq(["survives", "-q", "-f", "-"].into_iter().chain(without)).stdin(input).run();
-    assert!(said.code < 2, "{}", said.stderr);
-    (said.code, said.stdout)
+    let output = rmq(["survives", "-q", "-f", "-"].into_iter().chain(without)).stdin(input).run();
+    assert!(output.code < 2, "{}", output.stderr);
+    (output.code, output.stdout)
 }
 
 fn verdict(input: &str, without: &str) -> (i32, String) {
@@ -44,7 +44,7 @@ pub(crate) const STOP: &str = "producers cannot send until recovery, and no ackn
 const STOP_AND_LOSE: &str = "producers cannot send until recovery, and acknowledged messages can be lost.";
 
 #[test]
-fn a_verdict_that_needs_a_preference_says_so() {
+fn a_verdict_that_depends_on_preferred_anti_affinity_states_the_condition() {
     assert_eq!(verdict("{}", ""), (0, format!("{RESUME}{SPREAD}")));
     assert!(verdict("proxy: {enabled: true}", "").1.ends_with("nodes and the proxies run on different nodes."));
     let required = "namesrv: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
@@ -94,8 +94,9 @@ fn an_unknown_name_never_gives_an_unqualified_answer() {
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&json["conditional"], &json["pauseMeasured"]), (&true.into(), &true.into()));
     let assumptions = json["assumptions"].as_array().unwrap().iter();
-    let assumptions: Vec<_> =
-        assumptions.map(|one| format!("{} {} {}", one["kind"], one["subjects"], one["condition"])).collect();
+    let assumptions: Vec<_> = assumptions
+        .map(|assumption| format!("{} {} {}", assumption["kind"], assumption["subjects"], assumption["condition"]))
+        .collect();
     let expected = [
         r#""pod" ["rocketmq-namesrv-0"] false"#,
         r#""unknown-name" ["eu-west-1a"] true"#,

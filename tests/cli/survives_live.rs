@@ -1,5 +1,6 @@
 //! `rmq survives` on objects that were read from an API server.
 
+use crate::rmq;
 use crate::survives::{RESUME, STOP, report};
 
 const MINIMAL: &str = include_str!("../data/golden/minimal.yaml");
@@ -20,9 +21,10 @@ fn pod(name: &str, owner: &str, node: &str, ready: &str) -> String {
 /// The Pods of the three StatefulSets, each on the node that its letter names; a capital letter means not ready.
 fn pods([name_servers, controllers, brokers]: [&str; 3]) -> String {
     let mut items = String::new();
-    for (part, nodes) in [("namesrv", name_servers), ("controller", controllers), ("broker", brokers)] {
+    for (component, nodes) in [("namesrv", name_servers), ("controller", controllers), ("broker", brokers)] {
         for (ordinal, node) in nodes.chars().enumerate() {
-            let (name, owner) = (format!("rocketmq-{part}-{ordinal}"), format!("StatefulSet/rocketmq-{part}"));
+            let (name, owner) =
+                (format!("rocketmq-{component}-{ordinal}"), format!("StatefulSet/rocketmq-{component}"));
             let ready = if node.is_uppercase() { "False" } else { "True" };
             items += &pod(&name, &owner, &format!("node-{}", node.to_lowercase()), ready);
         }
@@ -30,42 +32,45 @@ fn pods([name_servers, controllers, brokers]: [&str; 3]) -> String {
     items
 }
 
-fn node(letter: char, zone: &str, rest: &str) -> String {
-    let metadata = format!("{{name: node-{letter}, labels: {{topology.kubernetes.io/zone: {zone}}}}}");
+fn node(suffix: char, zone: &str, rest: &str) -> String {
+    let metadata = format!("{{name: node-{suffix}, labels: {{topology.kubernetes.io/zone: {zone}}}}}");
     format!("- {{apiVersion: v1, kind: Node, metadata: {metadata}, {rest}}}\n")
 }
 
-fn with(manifests: &str, items: &[String]) -> String {
+fn with_items(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
-fn assert_says(input: &str, without: &str, code: i32, parts: &[&str]) {
-    let (found, text) = report(input, without);
-    assert!(found == code && parts.iter().all(|part| text.contains(part)), "{found}, expected {parts:?}:\n{text}");
+fn assert_report(input: &str, without: &str, code: i32, parts: &[&str]) {
+    let (actual_code, text) = report(input, without);
+    assert!(
+        actual_code == code && parts.iter().all(|part| text.contains(part)),
+        "{actual_code}, expected {parts:?}:\n{text}"
+    );
 }
 
 #[test]
 fn pods_fail_with_the_nodes_that_they_run_on() {
-    let live = |nodes| with(MINIMAL, &[pods(nodes)]);
-    assert_says(&live(["abc", "abc", "abc"]), "", 0, &[&format!("one node fails: {RESUME}\n")]);
-    assert_says(&live(["aaa", "abc", "abc"]), "", 1, &[&format!("one node fails: {STOP}"), "failure of node-a."]);
-    assert_says(&live(["aaa", "abc", "abc"]), "node-b", 0, &[&format!("{RESUME}\n"), "Counted as nodes: node-b."]);
-    assert_says(&live(["abc", "abc", "abb"]), "", 1, &["1 of 3 brokers remain", "failure of node-b."]);
+    let live = |nodes| with_items(MINIMAL, &[pods(nodes)]);
+    assert_report(&live(["abc", "abc", "abc"]), "", 0, &[&format!("one node fails: {RESUME}\n")]);
+    assert_report(&live(["aaa", "abc", "abc"]), "", 1, &[&format!("one node fails: {STOP}"), "failure of node-a."]);
+    assert_report(&live(["aaa", "abc", "abc"]), "node-b", 0, &[&format!("{RESUME}\n"), "Counted as nodes: node-b."]);
+    assert_report(&live(["abc", "abc", "abb"]), "", 1, &["1 of 3 brokers remain", "failure of node-b."]);
     // No node has both a broker and the quorum of the controllers.
-    assert_says(&live(["abc", "dde", "abc"]), "", 0, &[RESUME]);
-    assert_says(&live(["abc", "aae", "abc"]), "", 1, &["no quorum"]);
-    assert_says(&live(["abc", "abc", "abc"]), "zone-1", 0, &["only if zone-1 is a single node"]);
+    assert_report(&live(["abc", "dde", "abc"]), "", 0, &[RESUME]);
+    assert_report(&live(["abc", "aae", "abc"]), "", 1, &["no quorum"]);
+    assert_report(&live(["abc", "abc", "abc"]), "zone-1", 0, &["only if zone-1 is a single node"]);
 }
 
 #[test]
 fn unready_pods_are_down_already() {
-    let live = |nodes| with(MINIMAL, &[pods(nodes)]);
-    assert_says(&live(["abc", "abc", "abC"]), "", 1, &[STOP, "counted as down: rocketmq-broker-2."]);
-    assert_says(&live(["abc", "abc", "abC"]), "node-c", 0, &["producers continue"]);
-    assert_says(&live(["abc", "Abc", "abc"]), "node-b", 1, &["no quorum"]);
-    assert_says(&live(["Abc", "abc", "abc"]), "", 0, &["was not measured"]);
+    let live = |nodes| with_items(MINIMAL, &[pods(nodes)]);
+    assert_report(&live(["abc", "abc", "abC"]), "", 1, &[STOP, "counted as down: rocketmq-broker-2."]);
+    assert_report(&live(["abc", "abc", "abC"]), "node-c", 0, &["producers continue"]);
+    assert_report(&live(["abc", "Abc", "abc"]), "node-b", 1, &["no quorum"]);
+    assert_report(&live(["Abc", "abc", "abc"]), "", 0, &["was not measured"]);
     let unready_node = node('c', "z", "status: {conditions: [{type: Ready, status: Unknown}]}");
-    assert_says(&with(MINIMAL, &[pods(["abc", "abc", "abc"]), unready_node]), "node-a", 1, &[STOP]);
+    assert_report(&with_items(MINIMAL, &[pods(["abc", "abc", "abc"]), unready_node]), "node-a", 1, &[STOP]);
 }
 
 #[test]
@@ -73,35 +78,36 @@ fn the_status_of_a_stateful_set_counts_without_its_pods() {
     let header = "kind: StatefulSet\nmetadata:\n  name: rocketmq-broker\n";
     let live = |status| MINIMAL.replace(header, &format!("status: {status}\n{header}"));
     for without in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
-        assert_says(&live("{replicas: 3, readyReplicas: 2}"), without, 1, &[STOP, "status of rocketmq-broker"]);
+        assert_report(&live("{replicas: 3, readyReplicas: 2}"), without, 1, &[STOP, "status of rocketmq-broker"]);
     }
-    assert_says(&live("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
-    assert_says(&live("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME]);
+    assert_report(&live("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
+    assert_report(&live("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME]);
     // `kubectl create --dry-run` writes this.
-    assert_says(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME]);
-    let missing = with(&live("{replicas: 2, readyReplicas: 2}"), &[pods(["abc", "abc", "ab"])]);
-    assert_says(&missing, "", 1, &["counted as down: rocketmq-broker-2."]);
+    assert_report(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME]);
+    let missing = with_items(&live("{replicas: 2, readyReplicas: 2}"), &[pods(["abc", "abc", "ab"])]);
+    assert_report(&missing, "", 1, &["counted as down: rocketmq-broker-2."]);
 }
 
 #[test]
-fn node_objects_tell_zones_and_cordons() {
+fn node_objects_provide_zones_and_cordons() {
     let nodes =
         [node('a', "z1", "spec: {}"), node('b', "z1", "spec: {}"), node('c', "z2", "spec: {unschedulable: true}")];
-    let live = with(MINIMAL, &[pods(["abc", "abc", "abc"]), nodes.concat()]);
-    assert_says(&live, "z1", 1, &[STOP, "these nodes: node-a and node-b."]);
-    assert_says(&live, "z2", 0, &[&format!("{RESUME}\n")]);
-    assert_says(&live, "rocketmq-broker-2", 0, &["stay Pending until a node is uncordoned: rocketmq-broker-2."]);
+    let live = with_items(MINIMAL, &[pods(["abc", "abc", "abc"]), nodes.concat()]);
+    assert_report(&live, "z1", 1, &[STOP, "these nodes: node-a and node-b."]);
+    assert_report(&live, "z2", 0, &[&format!("{RESUME}\n")]);
+    assert_report(&live, "rocketmq-broker-2", 0, &["stay Pending until a node is uncordoned: rocketmq-broker-2."]);
     assert!(!report(&live, "rocketmq-broker-0").1.contains("stay Pending"));
     assert!(!report(&(live + &node('d', "z3", "spec: {}")), "rocketmq-broker-2").1.contains("stay Pending"));
 }
 
 #[test]
 fn the_pods_of_a_deployment_are_found_without_their_replica_set() {
-    let manifests = crate::call::rmq(["render", "-q", "--set", "proxy.enabled=true,proxy.replicas=2"]).run().stdout;
+    let manifests = rmq(["render", "-q", "--set", "proxy.enabled=true,proxy.replicas=2"]).run().stdout;
     let proxy =
         |suffix, node| pod(&format!("rocketmq-proxy-7d9f-{suffix}"), "ReplicaSet/rocketmq-proxy-7d9f", node, "True");
-    let live = |second| with(&manifests, &[pods(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second)]);
-    assert_says(&live("node-b"), "", 0, &[&format!("{RESUME}\n")]);
-    assert_says(&live("node-a"), "node-a", 1, &["No proxy remains"]);
-    assert_says(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Counted as Pods"]);
+    let live =
+        |second| with_items(&manifests, &[pods(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second)]);
+    assert_report(&live("node-b"), "", 0, &[&format!("{RESUME}\n")]);
+    assert_report(&live("node-a"), "node-a", 1, &["No proxy remains"]);
+    assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Counted as Pods"]);
 }

@@ -1,11 +1,11 @@
 use insta::assert_snapshot;
+use support::{Invocation, TempDir};
 
-use crate::call::{program, rmq};
-use crate::folder::Folder;
+use crate::rmq;
 
 #[test]
-fn mistakes_are_short_and_name_the_way_out() {
-    assert_snapshot!(rmq(["rendr"]).run().all(), @r"
+fn usage_errors_are_short_and_suggest_a_fix() {
+    assert_snapshot!(rmq(["rendr"]).run().transcript(), @r"
     exit 2
     --- stdout
     --- stderr
@@ -35,7 +35,7 @@ fn mistakes_are_short_and_name_the_way_out() {
 }
 
 #[test]
-fn flags_of_a_cluster_are_refused_with_the_reason() {
+fn kubectl_connection_flags_are_rejected_with_the_reason() {
     assert_snapshot!(rmq(["render", "--context", "prod"]).run().failure(), @r"
     error: `--context` has nothing to act on: rmq never contacts a cluster
 
@@ -50,8 +50,8 @@ fn flags_of_a_cluster_are_refused_with_the_reason() {
 }
 
 #[test]
-fn flags_that_contradict_each_other_are_refused() {
-    for (words, reason) in [
+fn conflicting_flags_are_rejected() {
+    for (args, reason) in [
         (&["render", "--output-dir", "d", "-o", "json"][..], "`--output-dir` writes YAML"),
         (&["render", "--show-values", "--only", "broker"], "cannot be used with `--only`"),
         (&["render", "--show-values", "-o", "name"], "cannot be used with `-o`"),
@@ -59,25 +59,25 @@ fn flags_that_contradict_each_other_are_refused() {
         (&["init", "--storage-class", "c", "--path", "/d"], "belongs to claims"),
         (&["images", "--to", "r"], "--script"),
     ] {
-        let stderr = rmq(words).run().failure();
-        assert!(stderr.contains(reason), "{words:?}: {stderr}");
+        let stderr = rmq(args).run().failure();
+        assert!(stderr.contains(reason), "{args:?}: {stderr}");
     }
 }
 
 #[test]
 fn help_goes_to_stdout_and_ends_with_examples() {
-    for words in
+    for args in
         [&["--help"][..], &["help"], &["render", "--help"], &["help", "render"], &["init", "-h"], &["images", "-h"]]
     {
-        let stdout = rmq(words).run().success();
-        assert!(stdout.contains("Usage: rmq") && stdout.contains("Examples:\n"), "{words:?}: {stdout}");
+        let stdout = rmq(args).run().success();
+        assert!(stdout.contains("Usage: rmq") && stdout.contains("Examples:\n"), "{args:?}: {stdout}");
     }
     assert!(rmq([""; 0]).run().failure().contains("Usage: rmq"));
 }
 
-/// As clap says it of its own: `Print help`.
+/// Descriptions follow the style of clap's own: `Print help`.
 #[test]
-fn every_flag_says_what_it_does_without_repeating_its_name() {
+fn every_flag_has_a_description_that_does_not_repeat_its_name() {
     for command in ["render", "init", "images", "completion", "version"] {
         let help = rmq([command, "--help"]).run().success();
         let options = help.split("Options:\n").nth(1).expect("options").split("\n\n").next().expect("a block");
@@ -90,27 +90,27 @@ fn every_flag_says_what_it_does_without_repeating_its_name() {
 }
 
 #[test]
-fn a_plugin_of_kubectl_calls_itself_by_that_name() {
-    let folder = Folder::new();
-    let plugin = folder.path().join("kubectl-rmq");
+fn usage_shows_the_kubectl_plugin_name() {
+    let dir = TempDir::new();
+    let plugin = dir.path().join("kubectl-rmq");
     std::fs::hard_link(env!("CARGO_BIN_EXE_rmq"), &plugin)
         .or_else(|_| std::fs::copy(env!("CARGO_BIN_EXE_rmq"), &plugin).map(|_| ()))
         .expect("the same program under another name");
-    let help = program(&plugin, ["render", "--help"]).run().success();
+    let help = Invocation::new(&plugin, ["render", "--help"]).run().success();
     assert!(help.contains("Usage: kubectl rmq render") && help.contains("  kubectl rmq render -f"), "{help}");
-    let mistake = program(&plugin, ["--nope"]).run().failure();
-    assert!(mistake.contains("Usage: kubectl rmq"), "{mistake}");
+    let error = Invocation::new(&plugin, ["--nope"]).run().failure();
+    assert!(error.contains("Usage: kubectl rmq"), "{error}");
 }
 
 #[test]
-fn the_version_is_printed_for_people_and_programs() {
+fn the_version_is_printed_as_text_and_json() {
     let number = env!("CARGO_PKG_VERSION");
     let text = rmq(["version"]).run().success();
     assert!(text.starts_with(&format!("rmq {number}\nRocketMQ ")) && text.contains("4.9.7"), "{text}");
     let json: serde_json::Value = serde_json::from_str(&rmq(["version", "-o", "json"]).run().success()).expect("JSON");
     assert_eq!(json["rmq"], number);
     assert!(text.ends_with("\nRuntime: native\n") && json["runtime"] == "native", "{text}{json}");
-    assert!(json["rocketmq"].as_array().is_some_and(|known| !known.is_empty()), "{json}");
+    assert!(json["rocketmq"].as_array().is_some_and(|versions| !versions.is_empty()), "{json}");
     assert_eq!(rmq(["--version"]).run().success(), format!("rmq {number}\n"));
 }
 

@@ -1,4 +1,4 @@
-# A sound cluster from another chart: one name server, a master and a slave.
+# A healthy cluster from another chart: one name server, a master and a slave.
 apiVersion: v1
 kind: Service
 metadata: {name: namesrv, namespace: mq}

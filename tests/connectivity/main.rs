@@ -1,7 +1,7 @@
 //! Whether clients can connect: verdicts for manifests, and the same answers for values and their manifests.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod parity;
 mod programs;
@@ -34,7 +34,7 @@ fn connectivity(text: &str) -> Connectivity {
 
 /// Returns the verdicts for the same namespace, other namespaces and outside, one word each.
 fn summary(connectivity: &Connectivity) -> String {
-    let word = |position| {
+    let verdict = |position| {
         let answer = connectivity.answer(position);
         match answer.reach.verdict {
             Verdict::Fails => "no",
@@ -44,7 +44,7 @@ fn summary(connectivity: &Connectivity) -> String {
             Verdict::WorksWithNames => "names",
         }
     };
-    [Position::SameNamespace, Position::OtherNamespace, Position::Outside].map(word).join(" ")
+    [Position::SameNamespace, Position::OtherNamespace, Position::Outside].map(verdict).join(" ")
 }
 
 /// Replaces the first occurrence of each text, which must exist.

@@ -1,6 +1,6 @@
 //! Property: values and the manifests rendered from them get the same answers, patches included.
 //!
-//! Manifests do not contain every address of a node or load balancer. Where they give a placeholder, any address matches.
+//! Manifests do not contain every address of a node or load balancer. Any address matches their placeholders.
 //! The node port of a name server works on every node, so any node matches too.
 
 use proptest::prelude::*;
@@ -14,7 +14,7 @@ use serde_yaml::Value;
 
 use crate::{POSITIONS, connectivity, load, summary};
 
-/// Changes to values.
+/// Overrides that are merged into the values of an example.
 const MUTATIONS: &[&str] = &[
     "mode: replicated",
     "{mode: standalone, broker: {groups: 2}}",
@@ -41,7 +41,7 @@ const MUTATIONS: &[&str] = &[
     "external: {advertise: name, domain: mq.example.com}",
 ];
 
-/// Patches, each with the example that it is tried on and the verdicts there.
+/// Patches, each with the example that it is applied to and the expected verdicts.
 const PATCHES: &[(&str, &str, &str)] = &[
     ("{kind: Service, name: rocketmq-namesrv-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
     ("{kind: Service, name: rocketmq-broker-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
@@ -110,8 +110,8 @@ fn patch(text: &str) -> String {
     format!("patches: [{{target: {text}}}]")
 }
 
-/// Manifests without a broker Pod do not show how brokers would be exposed. Both sides then say that no client can connect,
-/// but only values can still give a program, with a warning.
+/// Manifests without a broker Pod do not show how brokers would be exposed. Both sides then report that no client
+/// can connect, but only values can still give a program, with a warning.
 fn has_brokers(connectivity: &Connectivity) -> bool {
     connectivity.access.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
 }
@@ -127,9 +127,9 @@ fn answers(connectivity: &Connectivity) -> Vec<String> {
         let reach = connectivity.answer(position).reach;
         lines.push(format!("{position:?} {:?} {}", reach.verdict, reach.is_unsure));
         lines.extend(reach.name_servers);
-        lines.extend(reach.connections.iter().chain(&reach.grpc).map(|one| format!("{}:{}", one.host, one.port)));
+        lines.extend(reach.connections.iter().chain(&reach.grpc).map(|route| format!("{}:{}", route.host, route.port)));
         for language in ["java", "go", "python"]
-            .map(|word| code::language(word).unwrap())
+            .map(|name| code::language(name).unwrap())
             .into_iter()
             .filter(|_| has_brokers(connectivity))
         {
@@ -144,39 +144,41 @@ fn answers(connectivity: &Connectivity) -> Vec<String> {
 fn check(values: &str) -> bool {
     let Some(manifests) = render(values) else { return false };
     let (declared, discovered) = (connectivity(values), connectivity(&manifests));
-    let (want, got) = (answers(&declared), answers(&discovered));
+    let (expected, actual) = (answers(&declared), answers(&discovered));
     let is_placeholder = |line: &&String| line.starts_with("NODE:") || line.starts_with("LOAD-BALANCER:");
     let name_server_ports: Vec<u32> = (declared.access.endpoints.iter())
-        .filter_map(|one| one.outside.as_ref().filter(|_| one.role == Role::NameServer).map(|outside| outside.port))
+        .filter_map(|endpoint| {
+            endpoint.outside.as_ref().filter(|_| endpoint.role == Role::NameServer).map(|outside| outside.port)
+        })
         .collect();
     let is_at_any_node = |line: &String| {
         let mut nodes = declared.access.nodes.iter();
         nodes.any(|node| name_server_ports.iter().any(|port| *line == format!("{}:{port}", *node.address)))
     };
-    for (want, got) in want.iter().zip(&got) {
-        let has_same_port =
-            (is_placeholder(&got) || is_at_any_node(got)) && want.rsplit(':').next() == got.rsplit(':').next();
-        assert!(want == got || has_same_port, "{values}\nvalues:    {want}\nmanifests: {got}");
+    for (expected, actual) in expected.iter().zip(&actual) {
+        let has_same_port = (is_placeholder(&actual) || is_at_any_node(actual))
+            && expected.rsplit(':').next() == actual.rsplit(':').next();
+        assert!(expected == actual || has_same_port, "{values}\nvalues:    {expected}\nmanifests: {actual}");
     }
-    assert_eq!(want.len(), got.len(), "{values}");
+    assert_eq!(expected.len(), actual.len(), "{values}");
     // A program for a blocked route still has the addresses that the answers leave out.
-    let external = |one: &Connectivity| -> Vec<String> {
-        let dialled = addresses(&one.access).into_iter().filter(|address| address.component != "console");
-        dialled.filter_map(|address| Some(address.node?.address)).collect()
+    let external = |side: &Connectivity| -> Vec<String> {
+        let endpoints = addresses(&side.access).into_iter().filter(|address| address.component != "console");
+        endpoints.filter_map(|address| Some(address.node?.address)).collect()
     };
-    if has_brokers(&declared) && want == got && external(&declared) == external(&discovered) {
+    if has_brokers(&declared) && expected == actual && external(&declared) == external(&discovered) {
         for position in POSITIONS {
-            let java = |one| code::program(one, code::language("java").unwrap(), position).value;
+            let java = |side| code::program(side, code::language("java").unwrap(), position).value;
             assert_eq!(java(&declared), java(&discovered), "{values}");
         }
-        let lines = |one: &Connectivity| hosts::lines(&one.access, hosts::Os::Linux, hosts::Form::Lines).ok();
+        let lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();
         assert!(lines(&discovered).is_none_or(|text| Some(text) == lines(&declared)), "{values}");
     }
     true
 }
 
 #[test]
-fn examples_agree_and_raise_no_alarm() {
+fn examples_and_their_manifests_agree_and_work() {
     for example in examples() {
         for values in [example.clone(), mutated(&example, &["networkPolicy: {enabled: true}"])] {
             assert!(check(&values), "{values}");
@@ -187,7 +189,7 @@ fn examples_agree_and_raise_no_alarm() {
 }
 
 #[test]
-fn each_mutation_agrees() {
+fn values_and_manifests_agree_for_each_mutation() {
     for mutation in MUTATIONS {
         let rendered = ["minimal", "by-address"].map(|name| check(&mutated(&example(name), &[mutation])));
         assert!(rendered.contains(&true) || mutation.contains("sourceRanges"), "{mutation} never renders");
@@ -196,10 +198,10 @@ fn each_mutation_agrees() {
 
 #[test]
 fn patches_change_the_answer_for_values() {
-    for (text, name, want) in PATCHES {
+    for (text, name, expected) in PATCHES {
         let values = mutated(&example(name), &[&patch(text)]);
         assert!(check(&values), "{text} does not render");
-        assert_eq!(summary(&connectivity(&values)), *want, "{text}");
+        assert_eq!(summary(&connectivity(&values)), *expected, "{text}");
     }
     let moved = PATCHES.iter().find(|(text, ..)| text.contains("31000")).unwrap().0;
     let answer = connectivity(&mutated(&example("by-address"), &[&patch(moved)])).answer(POSITIONS[3]);
@@ -215,7 +217,7 @@ fn load_balancers_without_brokers_agree() {
 }
 
 #[test]
-fn values_that_do_not_render_are_unsure() {
+fn values_that_do_not_render_get_an_uncertain_verdict() {
     let values = patch("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
     assert!(!load(&values, pipeline::connectivity).diagnostics.has_errors());
     assert_eq!(summary(&connectivity(&values)), "may may no");

@@ -18,14 +18,14 @@ fn java(text: &str) -> (String, Vec<String>) {
 fn rendered_manifests_keep_credentials_tls_and_names() {
     let values = example("accounts") + "clusterName: shop\ndns: {clusterDomain: k8s.example}\n";
     let (program, warnings) = java(&render(&values).unwrap());
-    for want in ["RMQ_SECRET_KEY", "RMQ_CA", "-c shop", ".mq.svc.k8s.example:9876", "\"orders\""] {
-        assert!(program.contains(want), "{want}");
+    for expected in ["RMQ_SECRET_KEY", "RMQ_CA", "-c shop", ".mq.svc.k8s.example:9876", "\"orders\""] {
+        assert!(program.contains(expected), "{expected}");
     }
     assert_eq!(warnings, [""; 0]);
 }
 
 #[test]
-fn other_manifests_keep_credentials_and_tls() {
+fn third_party_manifests_keep_credentials_and_tls() {
     let (plain, _) = java(CLUSTER);
     assert!(!plain.contains("RMQ_SECRET_KEY") && !plain.contains("RMQ_CA"));
     let tls = "env:\n        - {name: JAVA_OPT_EXT, value: -Xmx1g -Dtls.server.mode=enforcing}";
@@ -35,26 +35,32 @@ fn other_manifests_keep_credentials_and_tls() {
 
 #[test]
 fn each_assumption_gets_a_warning() {
-    let known = CLUSTER.replace("namesrv:9876", "namesrv.mq.svc.cluster.local:9876");
+    let qualified = CLUSTER.replace("namesrv:9876", "namesrv.mq.svc.cluster.local:9876");
     let deny = "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {}\n";
     let cases: [(String, &[&str]); 5] = [
-        (known.clone(), &[]),
+        (qualified.clone(), &[]),
         (CLUSTER.to_owned(), &["cluster domain"]),
-        (edited(&known, &[("env:", "envFrom: [{secretRef: {name: more}}]\n        env:")]), &["TLS is optional"]),
-        (edited(&known, &[("kind: ConfigMap", "kind: Secret")]), &["ACL is off", "cluster domain", "may be unable"]),
-        (known.clone() + deny, &["cannot connect"]),
+        (edited(&qualified, &[("env:", "envFrom: [{secretRef: {name: more}}]\n        env:")]), &["TLS is optional"]),
+        (
+            edited(&qualified, &[("kind: ConfigMap", "kind: Secret")]),
+            &["ACL is off", "cluster domain", "may be unable"],
+        ),
+        (qualified.clone() + deny, &["cannot connect"]),
     ];
-    for (text, want) in cases {
+    for (text, expected) in cases {
         let (_, warnings) = java(&text);
-        let is_expected =
-            warnings.len() == want.len() && warnings.iter().zip(want).all(|(got, want)| got.contains(want));
-        assert!(is_expected, "{want:?}: {warnings:?}");
+        let is_expected = warnings.len() == expected.len()
+            && warnings.iter().zip(expected).all(|(actual, expected)| actual.contains(expected));
+        assert!(is_expected, "{expected:?}: {warnings:?}");
     }
 }
 
 #[test]
-fn hosts_lines_are_refused_without_the_addresses_of_nodes() {
+fn hosts_lines_need_node_addresses() {
     let access = connectivity(&render(&example("three-nodes")).unwrap()).access;
     let error = hosts::lines(&access, hosts::Os::Linux, hosts::Form::Lines).unwrap_err();
-    assert_eq!(error.iter().map(|found: &Diagnostic| found.code).collect::<Vec<_>>(), [codes::NODE_WITHOUT_ADDRESS]);
+    assert_eq!(
+        error.iter().map(|diagnostic: &Diagnostic| diagnostic.code).collect::<Vec<_>>(),
+        [codes::NODE_WITHOUT_ADDRESS]
+    );
 }

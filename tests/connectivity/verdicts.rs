@@ -29,9 +29,9 @@ fn exposed() -> String {
 
 #[track_caller]
 fn check(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
-    let wrong = cases.into_iter().filter_map(|(name, text, want)| {
-        let got = summary(&connectivity(&text));
-        (got != want).then(|| format!("{name}: want `{want}`, got `{got}`"))
+    let wrong = cases.into_iter().filter_map(|(name, text, expected)| {
+        let actual = summary(&connectivity(&text));
+        (actual != expected).then(|| format!("{name}: expected `{expected}`, found `{actual}`"))
     });
     assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
 }
@@ -62,8 +62,12 @@ fn ingress_rules_follow_kubernetes() {
         // Clients get through, but the slave cannot replicate.
         ("[{ports: [{port: main}]}]", "may may no"),
     ];
-    check(cases.map(|(rules, want)| {
-        (rules.to_owned(), CLUSTER.to_owned() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")), want)
+    check(cases.map(|(rules, expected)| {
+        (
+            rules.to_owned(),
+            CLUSTER.to_owned() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")),
+            expected,
+        )
     }));
 }
 
@@ -88,11 +92,11 @@ fn policies_add_up_and_apply_only_to_what_they_select() {
             "may may no",
         ),
     ];
-    check(cases.map(|(policies, want)| (policies.clone(), CLUSTER.to_owned() + &policies, want)));
+    check(cases.map(|(policies, expected)| (policies.clone(), CLUSTER.to_owned() + &policies, expected)));
 }
 
 #[test]
-fn services_and_addresses_inside_are_checked() {
+fn in_cluster_services_and_addresses_are_checked() {
     let cases = [
         ("brokerId=0", "brokerId=0", "yes yes no"),
         ("  selector: {app: namesrv}", "  selector: {app: nameserver}", "no no no"),
@@ -115,7 +119,7 @@ fn services_and_addresses_inside_are_checked() {
         ("brokerId=0", "brokerIP1=192.0.2.1", "may may no"),
         ("[sh, mqbroker, -c, /etc/rocketmq/$(POD_NAME).conf]", "[sh, mqbroker, -c, /tmp/made.conf]", "may may no"),
     ];
-    check(cases.map(|(old, new, want)| (new.to_owned(), edited(CLUSTER, &[(old, new)]), want)));
+    check(cases.map(|(old, new, expected)| (new.to_owned(), edited(CLUSTER, &[(old, new)]), expected)));
 }
 
 #[test]
@@ -135,15 +139,15 @@ fn routes_from_outside_are_checked() {
         ("nodePort: 30911", "nodePort: 30900".to_owned(), "may may no"),
         ("    brokerIP1=192.0.2.2\n", String::new(), "yes yes may"),
     ];
-    check(cases.map(|(old, new, want)| (format!("{old} -> {new}"), edited(&open, &[(old, &new)]), want)));
+    check(cases.map(|(old, new, expected)| (format!("{old} -> {new}"), edited(&open, &[(old, &new)]), expected)));
     let cases = [
         ("[{}]", "yes yes yes"),
         ("[{from: [{namespaceSelector: {}}]}]", "may may no"),
         ("[{from: [{namespaceSelector: {}}, {ipBlock: {cidr: 0.0.0.0/0}}]}]", "yes yes yes"),
         ("[{from: [{namespaceSelector: {}}, {ipBlock: {cidr: 203.0.113.0/24}}]}]", "may may may"),
     ];
-    check(cases.map(|(rules, want)| {
-        (rules.to_owned(), open.clone() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")), want)
+    check(cases.map(|(rules, expected)| {
+        (rules.to_owned(), open.clone() + &policy("p", &format!("{{podSelector: {{}}, ingress: {rules}}}")), expected)
     }));
 }
 
@@ -152,9 +156,9 @@ fn an_answer_names_the_allowed_clients_and_the_object() {
     let rules = "[{from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {team: a}}}]}]";
     let text = CLUSTER.to_owned() + &policy("teams", &format!("{{podSelector: {{}}, ingress: {rules}}}"));
     let answer = connectivity(&text).answer(Position::OtherNamespace);
-    let want = "Clients in other namespaces: works only from namespaces with `team=a`\n  \
+    let expected = "Clients in other namespaces: works only from namespaces with `team=a`\n  \
                 a NetworkPolicy allows only these clients.\n  See NetworkPolicy teams.\n";
-    assert!(answer_text(&answer, Language::English).starts_with(want));
+    assert!(answer_text(&answer, Language::English).starts_with(expected));
     assert!(answer_text(&answer, Language::Chinese).contains("仅以下来源可以连接：匹配 `team=a` 的命名空间"));
     let json: serde_json::Value = serde_json::from_str(&answer_json(&answer)).unwrap();
     assert_eq!(json["verdict"], "works");

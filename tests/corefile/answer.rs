@@ -1,14 +1,14 @@
-//! What `rmq` reads in a Corefile, in the form in which CoreDNS' parser answers.
+//! The result of rmq's Corefile parser, in the JSON format that `go-oracle` prints for CoreDNS' parser.
 
 use rmq::clients::coredns::corefile::{Corefile, ServerBlock, Zone};
 use serde_json::{Map, Value, json};
 
-/// The answer of a parser that takes a text for no Corefile.
+/// The result for a text that is not a valid Corefile.
 pub(crate) const REFUSED: &str = "refused";
-/// The answer when it depends on files.
+/// The result for a Corefile that depends on imported files.
 pub(crate) const UNSEEN: &str = "unseen";
 
-/// Returns what `rmq` answers.
+/// Parses a Corefile with rmq's parser.
 pub(crate) fn answer(text: &str) -> Value {
     match Corefile::parse(text) {
         Ok(corefile) => corefile.blocks.iter().map(block).collect(),
@@ -16,7 +16,7 @@ pub(crate) fn answer(text: &str) -> Value {
     }
 }
 
-/// Returns true when both read the same; where the answer depends on files, a file must be imported.
+/// Returns whether both parsers agree. If CoreDNS' result depends on files, rmq must find an `import` or an error.
 pub(crate) fn is_same(text: &str, ours: &Value, theirs: &Value) -> bool {
     if theirs.as_str() == Some(UNSEEN) {
         return Corefile::parse(text).map_or(true, |corefile| !corefile.imports.is_empty());
@@ -29,10 +29,10 @@ fn block(block: &ServerBlock) -> Value {
         block.keys.iter().map(|key| format!("{}://{}:{}", key.transport, zone(&key.zone), key.port)).collect();
     let mut directives = Map::new();
     for directive in &block.directives {
-        let words = directive.tokens.iter().map(|token| json!([token.line, token.text]));
+        let tokens = directive.tokens.iter().map(|token| json!([token.line, token.text]));
         let all = directives.entry(directive.name.clone()).or_insert_with(|| json!([]));
         if let Value::Array(all) = all {
-            all.extend(words);
+            all.extend(tokens);
         }
     }
     json!({ "keys": keys, "directives": directives })

@@ -1,12 +1,11 @@
-//! Corefiles against the answers of CoreDNS' own parser, which `cargo xtask go-oracle` asks.
+//! The Corefile parser and `coredns merge`. `cargo xtask go-oracle` records the results of CoreDNS' own parser.
 
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod answer;
-mod laws;
 mod manifests;
 mod merging;
-mod words;
+mod unknown_directives;
 
 use std::path::Path;
 
@@ -17,21 +16,21 @@ fn cases() -> Vec<Case> {
     casebook::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corefile/cases.txt")).unwrap()
 }
 
-/// Returns what CoreDNS answered: a word, or its server blocks, a line each.
-fn told(case: &Case) -> Value {
+/// Returns the recorded result of CoreDNS: a keyword, or one JSON line per server block.
+fn coredns_result(case: &Case) -> Value {
     match case.results.as_slice() {
-        [word] if !word.starts_with('{') => word.as_str().into(),
+        [keyword] if !keyword.starts_with('{') => keyword.as_str().into(),
         blocks => blocks.iter().map(|block| serde_json::from_str::<Value>(block).unwrap()).collect(),
     }
 }
 
 #[test]
-fn every_case_is_read_as_coredns_reads_it() {
+fn every_case_is_parsed_as_coredns_parses_it() {
     let cases = cases();
     assert!(cases.len() >= 60, "{}", cases.len());
     let wrong: Vec<String> = cases
         .iter()
-        .map(|case| (case, answer::answer(&case.text), told(case)))
+        .map(|case| (case, answer::answer(&case.text), coredns_result(case)))
         .filter(|(case, ours, theirs)| !answer::is_same(&case.text, ours, theirs))
         .map(|(case, ours, theirs)| format!("{}\n  ours   {ours}\n  theirs {theirs}", case.name))
         .collect();
@@ -39,9 +38,9 @@ fn every_case_is_read_as_coredns_reads_it() {
 }
 
 #[test]
-fn the_answers_are_of_every_kind() {
+fn the_cases_cover_every_kind_of_result() {
     let cases = cases();
-    let count = |word: &str| cases.iter().filter(|case| told(case).as_str() == Some(word)).count();
+    let count = |keyword: &str| cases.iter().filter(|case| coredns_result(case).as_str() == Some(keyword)).count();
     assert!(count(answer::REFUSED) >= 20, "{} refused", count(answer::REFUSED));
     assert!((1..5).contains(&count(answer::UNSEEN)), "{} unseen", count(answer::UNSEEN));
 }

@@ -23,23 +23,23 @@ fn config_map(value: &str) -> String {
 const BLOCK: &str = "|\n    .:53 {\n        errors\n        reload\n    }";
 
 #[test]
-fn a_block_of_text_keeps_its_lines_and_gets_ours() {
+fn a_block_scalar_keeps_its_lines_and_gains_the_new_ones() {
     let stream = config_map(BLOCK);
     let live = live(&stream).unwrap();
     assert_eq!(live.corefile, COREFILE);
     let merged = live.with(".:53 {\n    errors\n    # ours\n    reload\n}\n# more\n").unwrap();
-    let want = config_map("|\n    .:53 {\n        errors\n        # ours\n        reload\n    }\n    # more");
-    assert_eq!(merged, want);
+    let expected = config_map("|\n    .:53 {\n        errors\n        # ours\n        reload\n    }\n    # more");
+    assert_eq!(merged, expected);
 }
 
 #[test]
-fn every_form_of_the_string_is_read_back() {
+fn every_scalar_style_round_trips() {
     let json = serde_json::to_string(COREFILE).unwrap();
-    let open = BLOCK.replacen('|', "|-", 1);
+    let stripped = BLOCK.replacen('|', "|-", 1);
     let tail = "# comment\n---\nkind: Service\nmetadata: {name: x}   # kept\n";
     for stream in [
         config_map(&json),
-        config_map(&open),
+        config_map(&stripped),
         config_map("'.:53 { errors }'"),
         config_map(BLOCK) + tail,
         "kind: Service\nmetadata: {name:   x}\n---\n".to_owned() + &config_map(BLOCK),
@@ -55,7 +55,7 @@ fn every_form_of_the_string_is_read_back() {
         let back = self::live(&merged).unwrap().with(&live.corefile).unwrap();
         assert_eq!(self::live(&back).unwrap().corefile, live.corefile, "{back}");
         if stream.contains('|') && !stream.contains("|-") {
-            assert_eq!(back, stream, "a block of text comes back with its bytes");
+            assert_eq!(back, stream, "a block scalar round-trips byte for byte");
         }
         if stream.ends_with(tail) {
             assert!(merged.ends_with(tail), "{merged}");
@@ -64,11 +64,11 @@ fn every_form_of_the_string_is_read_back() {
 }
 
 #[test]
-fn what_only_the_api_server_writes_is_left_out() {
-    let of_server = "  creationTimestamp: \"2026-01-02T03:04:05Z\"\n  resourceVersion: \"7\"\n  uid: 0f1e\n";
+fn server_populated_fields_are_removed() {
+    let server_fields = "  creationTimestamp: \"2026-01-02T03:04:05Z\"\n  resourceVersion: \"7\"\n  uid: 0f1e\n";
     let annotations = "  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: '{}'\n";
     let bare = config_map(BLOCK) + annotations;
-    let full = config_map(BLOCK) + annotations + of_server;
+    let full = config_map(BLOCK) + annotations + server_fields;
     let live = self::live(&full).unwrap();
     assert_eq!(live.with(&live.corefile).unwrap(), bare, "whether the Corefile changes or not");
     let merged = live.with(".:53 {\n}\n").unwrap();
@@ -77,12 +77,12 @@ fn what_only_the_api_server_writes_is_left_out() {
     let merged = self::live(json).unwrap().with("b").unwrap();
     assert_eq!(merged, r#"{"kind":"ConfigMap","metadata":{"name":"a"},"data":{"Corefile":"b"}}"#);
     let unset = config_map(BLOCK) + "  creationTimestamp: null\n";
-    assert_eq!(self::live(&unset).unwrap().with(COREFILE).unwrap(), unset, "nothing of a server");
+    assert_eq!(self::live(&unset).unwrap().with(COREFILE).unwrap(), unset, "a null timestamp is kept");
 }
 
 #[test]
-fn who_undoes_the_change_is_named() {
-    for (labels, want) in [
+fn a_managed_config_map_gets_a_warning_for_its_manager() {
+    for (labels, expected) in [
         ("{eks.amazonaws.com/component: coredns, k8s-app: kube-dns}", "--distribution eks"),
         ("{addonmanager.kubernetes.io/mode: Reconcile}", "--distribution aks"),
         ("{addonmanager.kubernetes.io/mode: EnsureExists}", ""),
@@ -92,23 +92,23 @@ fn who_undoes_the_change_is_named() {
         ("{argocd.argoproj.io/tracking-id: 'dns:/ConfigMap:kube-system/coredns'}", "commit"),
         ("{k8s-app: kube-dns}", ""),
     ] {
-        for part in ["labels", "annotations"] {
-            let stream = config_map(BLOCK) + &format!("  {part}: {labels}\n");
-            let found = live(&stream).unwrap().managed();
-            assert_eq!(found.is_some(), !want.is_empty(), "{labels}");
-            let Some(found) = found else { continue };
-            assert!(found.help.unwrap().contains(want) && found.location.is_some(), "{labels}");
+        for field in ["labels", "annotations"] {
+            let stream = config_map(BLOCK) + &format!("  {field}: {labels}\n");
+            let warning = live(&stream).unwrap().managed();
+            assert_eq!(warning.is_some(), !expected.is_empty(), "{labels}");
+            let Some(warning) = warning else { continue };
+            assert!(warning.help.unwrap().contains(expected) && warning.location.is_some(), "{labels}");
         }
     }
 }
 
 #[test]
-fn a_document_is_not_written_anew() {
+fn a_document_that_cannot_be_edited_in_place_is_rejected() {
     for value in ["&a |\n    a {\n    }", "!!str |\n    a {\n    }", "|\n    a {\n    }\n  Corefile: |\n    b {\n    }"]
     {
         let stream = config_map(value);
-        let found = live(&stream).unwrap().with("other").unwrap_err();
-        assert_eq!(found.iter().next().unwrap().code.number, 32, "{value}");
+        let errors = live(&stream).unwrap().with("other").unwrap_err();
+        assert_eq!(errors.iter().next().unwrap().code.number, 32, "{value}");
     }
 }
 
@@ -127,10 +127,10 @@ fn a_text_without_an_object_is_a_corefile() {
 }
 
 #[test]
-fn a_stream_without_the_one_corefile_is_refused_with_what_is_there() {
+fn a_stream_without_exactly_one_corefile_is_rejected_with_its_contents() {
     let custom = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: coredns-custom, namespace: kube-system}\ndata: {a.server: x}\n";
     let other = config_map(BLOCK).replace("name: coredns\n", "name: other\n");
-    for (stream, want) in [
+    for (stream, expected) in [
         (
             custom.to_owned(),
             "no ConfigMap with the key `Corefile`; found: ConfigMap kube-system/coredns-custom with a.server",
@@ -144,15 +144,18 @@ fn a_stream_without_the_one_corefile_is_refused_with_what_is_there() {
         ),
         ("apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n    a\n   b\n".to_owned(), ""),
     ] {
-        let found = live(&stream).unwrap_err();
-        let first = found.iter().next().unwrap();
-        assert!(first.message.contains(want) && (want.is_empty() || first.help.is_some()), "{stream}: {first:?}");
+        let errors = live(&stream).unwrap_err();
+        let first = errors.iter().next().unwrap();
+        assert!(
+            first.message.contains(expected) && (expected.is_empty() || first.help.is_some()),
+            "{stream}: {first:?}"
+        );
     }
-    let found = live(custom).unwrap_err();
-    let first = found.iter().next().unwrap();
+    let errors = live(custom).unwrap_err();
+    let first = errors.iter().next().unwrap();
     assert!(first.help.as_ref().unwrap().contains("rmq coredns custom --distribution aks"), "{first:?}");
-    let place = first.location.unwrap().span.range();
-    assert_eq!(custom.get(place), Some("coredns-custom"));
+    let range = first.location.unwrap().span.range();
+    assert_eq!(custom.get(range), Some("coredns-custom"));
     let stream = format!("{other}---\n{}", config_map(BLOCK));
-    assert!(live(&stream).unwrap().with("x").unwrap().starts_with(&other), "the one of the cluster DNS is taken");
+    assert!(live(&stream).unwrap().with("x").unwrap().starts_with(&other), "the `coredns` ConfigMap is chosen");
 }

@@ -1,4 +1,4 @@
-//! What `coredns merge` promises of any Corefile, and what it refuses.
+//! `coredns merge`: its properties on recorded and mutated Corefiles, and the Corefiles that it rejects.
 
 use proptest::prelude::*;
 use rmq::clients::coredns::Strategy;
@@ -6,35 +6,35 @@ use rmq::clients::coredns::merge::{self, Job, Places};
 use rmq::cluster::reach::Access;
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Diagnostic, Report};
+use support::corefile::{STRATEGIES, check_properties, cluster, merge_block, remove_block, run_job};
 
 use crate::cases;
-use crate::laws::{STRATEGIES, cluster, done, laws, put, removed};
 
 #[test]
-fn every_case_is_merged_and_comes_back() {
+fn every_case_is_merged_reversibly() {
     let bare = [&cluster("one", ""), &cluster("other", "")];
     let named = [&cluster("one", "mq.example"), &cluster("other", "mq2.example")];
     let mut count = 0;
     for case in cases() {
-        let merged = laws(bare, &case.text) + laws(named, &case.text);
+        let merged = check_properties(bare, &case.text) + check_properties(named, &case.text);
         assert!(merged > 0 || !case.name.starts_with("stock-"), "{}", case.name);
         count += merged;
     }
     assert!(count > 140, "{count}");
 }
 
-/// A case with lines that are gone, doubled, cut or ended otherwise.
-fn texts() -> impl Strategy_<Value = String> {
+/// Generates a recorded case with lines removed, duplicated, inserted or trimmed, and with other line endings.
+fn texts() -> impl ProptestStrategy<Value = String> {
     let texts: Vec<String> = cases().into_iter().map(|case| case.text).collect();
     let edit = (any::<prop::sample::Index>(), 0..5_u8);
     (prop::sample::select(texts), prop::collection::vec(edit, 0..3), any::<[bool; 2]>()).prop_map(
-        |(text, edits, [is_crlf, is_open])| {
+        |(text, edits, [is_crlf, lacks_final_newline])| {
             let mut lines: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
-            for (place, kind) in edits {
+            for (index, kind) in edits {
                 if lines.is_empty() {
                     break;
                 }
-                let at = place.index(lines.len());
+                let at = index.index(lines.len());
                 match kind {
                     0 => drop(lines.remove(at)),
                     1 => lines.insert(at, lines[at].clone()),
@@ -45,24 +45,24 @@ fn texts() -> impl Strategy_<Value = String> {
             }
             let text = lines.concat();
             let text = if is_crlf { text.replace('\n', "\r\n") } else { text };
-            if is_open { text.trim_end().to_owned() } else { text }
+            if lacks_final_newline { text.trim_end().to_owned() } else { text }
         },
     )
 }
 
-use proptest::strategy::Strategy as Strategy_;
+use proptest::strategy::Strategy as ProptestStrategy;
 
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_corefile_is_merged_and_comes_back(text in texts()) {
+    fn any_corefile_is_merged_reversibly(text in texts()) {
         thread_local!(static CLUSTERS: [Access; 2] = [cluster("one", "mq.example"), cluster("other", "mq2.example")]);
-        CLUSTERS.with(|[one, other]| laws([one, other], &text));
+        CLUSTERS.with(|[first, second]| check_properties([first, second], &text));
     }
 
     #[test]
-    fn any_stream_is_taken_without_a_panic(text in texts(), lead in "(apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: [|>\"']?\n?)?") {
+    fn no_stream_causes_a_panic(text in texts(), lead in "(apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: [|>\"']?\n?)?") {
         let mut sources = Sources::new();
         let stream = format!("{lead}{text}");
         let source = sources.add("stream", &stream);
@@ -73,17 +73,17 @@ proptest! {
 }
 
 fn first_error(report: &Report<String>) -> Option<&Diagnostic> {
-    report.diagnostics.iter().find(|found| found.severity == rmq::diagnostic::Severity::Error)
+    report.diagnostics.iter().find(|diagnostic| diagnostic.severity == rmq::diagnostic::Severity::Error)
 }
 
-/// Returns the code of the error, and the words at its place.
-fn refusal(text: &str, strategy: Strategy) -> Option<(u16, String)> {
-    let report = done(&cluster("one", "mq.example"), text, Job::Put(strategy));
+/// Returns the error code and the text at the error's location.
+fn rejection(text: &str, strategy: Strategy) -> Option<(u16, String)> {
+    let report = run_job(&cluster("one", "mq.example"), text, Job::Put(strategy));
     assert!(report.value.is_none() || first_error(&report).is_none());
     let error = first_error(&report)?;
     assert!(error.help.is_some(), "{error:?}");
-    let place = error.location.and_then(|location| text.get(location.span.range())).unwrap_or_default();
-    Some((error.code.number, place.to_owned()))
+    let excerpt = error.location.and_then(|location| text.get(location.span.range())).unwrap_or_default();
+    Some((error.code.number, excerpt.to_owned()))
 }
 
 pub(crate) fn block(inside: &str) -> String {
@@ -91,8 +91,8 @@ pub(crate) fn block(inside: &str) -> String {
 }
 
 #[test]
-fn what_would_break_is_refused_at_its_place() {
-    for (inside, code, place) in [
+fn an_unsafe_merge_is_rejected_with_its_location() {
+    for (inside, code, location) in [
         ("    hosts /etc/coredns/NodeHosts {\n        fallthrough\n    }\n", 34, "/etc/coredns/NodeHosts"),
         ("    hosts {$FILE} {\n        fallthrough\n    }\n", 34, "{$FILE}"),
         ("    hosts {\n        import names.conf\n        fallthrough\n    }\n", 34, "import names.conf"),
@@ -124,13 +124,13 @@ fn what_would_break_is_refused_at_its_place() {
         ("    // names\n    hosts {\n        fallthrough\n    }\n", 31, "//"),
         ("    forward . 10.0.0.1 {\n", 31, "{"),
     ] {
-        assert_eq!(refusal(&block(inside), Strategy::Hosts), Some((code, place.to_owned())), "{inside}");
+        assert_eq!(rejection(&block(inside), Strategy::Hosts), Some((code, location.to_owned())), "{inside}");
     }
 }
 
 #[test]
-fn a_text_that_was_never_a_corefile_is_shown() {
-    for (text, code, place) in [
+fn text_that_is_not_a_corefile_is_quoted_in_the_error() {
+    for (text, code, location) in [
         ("Error from server (NotFound): configmaps \"coredns\" not found\n", 32, None),
         ("The connection to the server localhost:8080 was refused\n", 32, None),
         ("<!DOCTYPE html>\n<script>a() { b }</script>\n", 32, Some("<!DOCTYPE html>")),
@@ -140,16 +140,16 @@ fn a_text_that_was_never_a_corefile_is_shown() {
         (".:53 {\n    import a b\n}\n", 31, Some("b")),
         ("a:\nforward . 10.0.0.1\n", 31, Some("a:")),
     ] {
-        let place = place.unwrap_or(text.trim_end()).to_owned();
-        assert_eq!(refusal(text, Strategy::Hosts), Some((code, place)), "{text}");
+        let location = location.unwrap_or(text.trim_end()).to_owned();
+        assert_eq!(rejection(text, Strategy::Hosts), Some((code, location)), "{text}");
     }
 }
 
 #[test]
-fn a_server_block_that_is_not_clear_is_refused() {
+fn an_ambiguous_server_block_is_rejected() {
     let two_ports =
         "a:1053 {\n errors\n}\n.:53 {\n kubernetes cluster.local\n}\n.:5353 {\n kubernetes cluster.local\n}\n";
-    for (text, strategy, code, place) in [
+    for (text, strategy, code, location) in [
         ("", Strategy::Hosts, 32, ""),
         ("other.example:53 {\n errors\n}\n", Strategy::Hosts, 33, "other.example:53"),
         ("tls://.:53 {\n errors\n}\n", Strategy::Hosts, 33, "tls://.:53"),
@@ -161,7 +161,7 @@ fn a_server_block_that_is_not_clear_is_refused() {
         (".:53\nerrors\n", Strategy::Zone, 38, ".:53"),
         (".:53 {\n forward . 10.0.0.1\n}\n", Strategy::Rewrite, 38, ".:53"),
     ] {
-        assert_eq!(refusal(text, strategy), Some((code, place.to_owned())), "{text}");
+        assert_eq!(rejection(text, strategy), Some((code, location.to_owned())), "{text}");
     }
     let report = merge::merge(
         &cluster("one", ""),
@@ -174,41 +174,41 @@ fn a_server_block_that_is_not_clear_is_refused() {
 }
 
 #[test]
-fn a_corefile_that_no_config_map_can_hold_is_refused() {
+fn a_corefile_too_large_for_a_config_map_is_rejected() {
     let large = block(&"    errors\n".repeat(1 << 17));
-    assert_eq!(refusal(&large, Strategy::Hosts), Some((23, ".".to_owned())));
+    assert_eq!(rejection(&large, Strategy::Hosts), Some((23, ".".to_owned())));
 }
 
 #[test]
-fn the_nearest_zone_takes_the_lines() {
+fn the_most_specific_zone_gets_the_entries() {
     let text = ".:53 {\n    kubernetes cluster.local\n}\nexample:53 {\n    forward . 10.0.0.1\n}\n";
-    let merged = put(&cluster("one", "mq.example"), text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster("one", "mq.example"), text, Strategy::Hosts).unwrap();
     assert!(
         merged.starts_with(
             ".:53 {\n    kubernetes cluster.local\n}\nexample:53 {\n    forward . 10.0.0.1\n    hosts { #"
         ),
         "{merged}"
     );
-    let merged = put(&cluster("one", "mq.other"), text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster("one", "mq.other"), text, Strategy::Hosts).unwrap();
     assert!(merged.starts_with(".:53 {\n    kubernetes cluster.local\n    hosts { #"), "{merged}");
 }
 
 #[test]
-fn lines_go_before_the_options_and_follow_the_text_around() {
+fn entries_go_before_the_options_and_copy_the_indentation() {
     let text =
         ".:53 {\r\n\thosts {\r\n\t\t10.0.0.9 x\r\n\t\t# the last word\r\n\t\tttl 5\r\n\t\tfallthrough\r\n\t}\r\n}\r\n";
-    let merged = put(&cluster("one", ""), text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster("one", ""), text, Strategy::Hosts).unwrap();
     let head = ".:53 {\r\n\thosts {\r\n\t\t10.0.0.9 x\r\n\t\t# the last word\r\n\t\t# BEGIN rmq mq/one\r\n\t\t10.0.0.1 one-namesrv-0\r\n";
     assert!(merged.starts_with(head), "{merged:?}");
     assert!(merged.ends_with("\t\t# END rmq mq/one\r\n\t\tttl 5\r\n\t\tfallthrough\r\n\t}\r\n}\r\n"), "{merged:?}");
 }
 
 #[test]
-fn an_update_replaces_what_is_between_the_markers_where_it_stands() {
+fn an_update_replaces_the_managed_block_in_place() {
     let text = block(
         "    hosts {\n        # BEGIN rmq mq/one\n        10.0.0.77 one-broker-7\n        # END rmq mq/one\n        10.0.0.9 x\n        fallthrough\n    }\n",
     );
-    let merged = put(&cluster("one", ""), &text, Strategy::Hosts).unwrap();
+    let merged = merge_block(&cluster("one", ""), &text, Strategy::Hosts).unwrap();
     let (head, rest) = merged.split_once("        # BEGIN rmq mq/one\n        10.0.0.1 one-namesrv-0\n").unwrap();
     assert!(!merged.contains("10.0.0.77") && text.starts_with(head));
     assert!(
@@ -218,43 +218,43 @@ fn an_update_replaces_what_is_between_the_markers_where_it_stands() {
 }
 
 #[test]
-fn a_last_line_without_an_end_stays_so() {
+fn a_missing_final_newline_is_preserved() {
     for text in
         [".:53 {\n    kubernetes cluster.local\n}", ".:53 {\r\n    kubernetes cluster.local\r\n}", ".:53\nerrors"]
     {
         for strategy in STRATEGIES {
-            let one = cluster("one", "mq.example");
-            let Some(merged) = put(&one, text, strategy) else { continue };
-            assert!(!merged.ends_with('\n') && removed(&one, &merged) == text, "{strategy:?} {merged:?}");
+            let first = cluster("one", "mq.example");
+            let Some(merged) = merge_block(&first, text, strategy) else { continue };
+            assert!(!merged.ends_with('\n') && remove_block(&first, &merged) == text, "{strategy:?} {merged:?}");
         }
     }
-    assert!(put(&cluster("one", ""), ".:53 {\n    errors\n}", Strategy::Zone).is_some());
-    assert!(put(&cluster("one", ""), ".:53\nerrors", Strategy::Hosts).is_some());
+    assert!(merge_block(&cluster("one", ""), ".:53 {\n    errors\n}", Strategy::Zone).is_some());
+    assert!(merge_block(&cluster("one", ""), ".:53\nerrors", Strategy::Hosts).is_some());
 }
 
 #[test]
-fn a_place_behind_our_lines_is_where_it_stands_in_the_text() {
-    let one = cluster("one", "mq.example");
-    let merged = put(&one, &block("    hosts {\n        fallthrough\n    }\n"), Strategy::Hosts).unwrap();
+fn locations_after_the_managed_block_are_correct() {
+    let first = cluster("one", "mq.example");
+    let merged = merge_block(&first, &block("    hosts {\n        fallthrough\n    }\n"), Strategy::Hosts).unwrap();
     let text = merged
         .replace("        # END rmq mq/one\n", "        # END rmq mq/one\n        10.9.9.9 one-broker-0.mq.example\n");
-    assert_eq!(refusal(&text, Strategy::Hosts), Some((35, "one-broker-0.mq.example".to_owned())));
-    let report = done(&one, &text, Job::Put(Strategy::Hosts));
-    let place = first_error(&report).and_then(|error| error.location).unwrap().span.range();
-    assert!(place.start > text.find("# END").unwrap());
+    assert_eq!(rejection(&text, Strategy::Hosts), Some((35, "one-broker-0.mq.example".to_owned())));
+    let report = run_job(&first, &text, Job::Put(Strategy::Hosts));
+    let location = first_error(&report).and_then(|error| error.location).unwrap().span.range();
+    assert!(location.start > text.find("# END").unwrap());
 }
 
 #[test]
-fn a_block_inside_the_lines_of_another_cluster_is_not_touched() {
-    let (one, other) = (cluster("one", "mq.example"), cluster("other", "sub.mq.example"));
-    let merged = put(&one, &block(""), Strategy::Zone).unwrap();
-    let report = done(&other, &merged, Job::Put(Strategy::Hosts));
+fn the_managed_block_of_another_cluster_is_not_touched() {
+    let (first, second) = (cluster("one", "mq.example"), cluster("other", "sub.mq.example"));
+    let merged = merge_block(&first, &block(""), Strategy::Zone).unwrap();
+    let report = run_job(&second, &merged, Job::Put(Strategy::Hosts));
     let error = first_error(&report).unwrap();
     assert!(error.code.number == 38 && error.message.contains("mq/one"), "{error:?}");
 }
 
 #[test]
-fn what_may_surprise_is_said() {
+fn caveats_are_reported() {
     for (inside, codes) in [
         ("    hosts {\n        10.0.0.9 x\n    }\n", &[39][..]),
         ("    hosts {\n        no_reverse\n        fallthrough\n    }\n", &[39]),
@@ -268,14 +268,14 @@ fn what_may_surprise_is_said() {
         ("    hosts {\n        // names\n        fallthrough\n    }\n", &[39]),
         ("    hosts {\n        fallthrough\n    }\n", &[]),
     ] {
-        let report = done(&cluster("one", "mq.example"), &block(inside), Job::Put(Strategy::Hosts));
-        let found: Vec<u16> = report.diagnostics.iter().map(|found| found.code.number).collect();
-        assert_eq!((report.value.is_some(), found.as_slice()), (true, codes), "{inside}");
+        let report = run_job(&cluster("one", "mq.example"), &block(inside), Job::Put(Strategy::Hosts));
+        let actual: Vec<u16> = report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect();
+        assert_eq!((report.value.is_some(), actual.as_slice()), (true, codes), "{inside}");
     }
     let text = block("") + "import custom/*.server\n";
-    let report = done(&cluster("one", "mq.example"), &text, Job::Put(Strategy::Zone));
-    assert_eq!(report.diagnostics.iter().map(|found| found.code.number).collect::<Vec<_>>(), [34]);
-    let report = done(&cluster("one", ""), &block(""), Job::Remove);
+    let report = run_job(&cluster("one", "mq.example"), &text, Job::Put(Strategy::Zone));
+    assert_eq!(report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect::<Vec<_>>(), [34]);
+    let report = run_job(&cluster("one", ""), &block(""), Job::Remove);
     assert_eq!(report.value, Some(block("")));
-    assert_eq!(report.diagnostics.iter().map(|found| found.code.number).collect::<Vec<_>>(), [36]);
+    assert_eq!(report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect::<Vec<_>>(), [36]);
 }

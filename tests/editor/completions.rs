@@ -1,19 +1,19 @@
-//! What is offered and explained at a place; `▮` marks the cursor.
+//! Completion and hover. `▮` marks the cursor.
 
 use rmq::values::editor;
 
-/// Returns the labels offered at the mark, and the text after the first one is taken.
+/// Returns the labels offered at the cursor, and the text after accepting the first one.
 fn completed(marked: &str) -> (Vec<String>, String) {
     let offset = marked.find('▮').expect("a mark");
     let text = marked.replace('▮', "");
-    let Some(found) = editor::complete(&text, offset) else { return (Vec::new(), text) };
-    let first = found.items.first().expect("an item").insert.clone();
-    let after = format!("{}{first}{}", &text[..found.range.start], &text[found.range.end..]);
-    (found.items.into_iter().map(|item| item.label).collect(), after)
+    let Some(completion) = editor::complete(&text, offset) else { return (Vec::new(), text) };
+    let first = completion.items.first().expect("an item").insert.clone();
+    let after = format!("{}{first}{}", &text[..completion.range.start], &text[completion.range.end..]);
+    (completion.items.into_iter().map(|item| item.label).collect(), after)
 }
 
 #[test]
-fn keys_are_offered_where_they_may_stand() {
+fn keys_are_offered_where_they_are_valid() {
     for (marked, offered, after) in [
         ("ver▮", "version", "version: "),
         ("# 中文\nbro▮", "broker", "# 中文\nbroker:\n  "),
@@ -57,7 +57,7 @@ fn keys_are_offered_where_they_may_stand() {
 }
 
 #[test]
-fn values_are_offered_behind_their_keys() {
+fn values_are_offered_after_their_keys() {
     for (marked, offered) in [
         ("external:\n  type: ▮", &["none", "nodePort"][..]),
         ("external:\n  type:▮", &["none", "nodePort"]),
@@ -66,7 +66,7 @@ fn values_are_offered_behind_their_keys() {
         ("broker:\n  config:\n    autoCreateTopicEnable: f▮", &["false"]),
     ] {
         let (labels, text) = completed(marked);
-        assert!(offered.iter().all(|word| labels.iter().any(|label| label == word)), "{marked}: {labels:?}");
+        assert!(offered.iter().all(|expected| labels.iter().any(|label| label == expected)), "{marked}: {labels:?}");
         assert!(text.contains(": "), "{text}");
     }
     for (marked, after) in [
@@ -81,7 +81,7 @@ fn values_are_offered_behind_their_keys() {
 }
 
 #[test]
-fn what_is_there_already_or_never_may_be_is_not_offered() {
+fn existing_and_unsupported_keys_are_not_offered() {
     let offered = |marked: &str| completed(marked).0;
     assert!(
         !offered("broker:\n  replicas: 3\n  ▮\n  groups: 1\n").iter().any(|key| key == "replicas" || key == "groups")
@@ -103,7 +103,7 @@ fn what_is_there_already_or_never_may_be_is_not_offered() {
 }
 
 #[test]
-fn a_key_is_explained_where_it_stands() {
+fn hover_documents_the_key_under_the_cursor() {
     let text = "# 中文\nbroker:\n  config:\n    flushDiskType: SYNC_FLUSH\n  replicas: 3\n";
     let at = |word: &str| editor::hover(text, text.find(word).expect("the word") + 1);
     let replicas = at("replicas").expect("a field");
@@ -116,6 +116,6 @@ fn a_key_is_explained_where_it_stands() {
     assert_eq!((key.path.as_str(), key.default.as_deref()), ("broker.config.flushDiskType", Some("ASYNC_FLUSH")));
     assert_eq!((at("SYNC_FLUSH"), at("中文")), (None, None));
     let text = "mode: dledger\n---\nkind: RocketMQCluster # 🚀\r\nspec:\r\n  \"broker\":\r\n    replicas: 3\r\n";
-    let found = editor::hover(text, text.len() - 6).expect("a field behind a divider");
-    assert_eq!((&text[found.range.clone()], found.path.as_str()), ("replicas", "broker.replicas"));
+    let hover = editor::hover(text, text.len() - 6).expect("a field in the second document");
+    assert_eq!((&text[hover.range.clone()], hover.path.as_str()), ("replicas", "broker.replicas"));
 }

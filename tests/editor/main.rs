@@ -1,18 +1,18 @@
-//! What an editor of values is told: of texts that are whole, broken, and half typed.
+//! The editor API for values files, on valid, invalid and half-typed text.
 
-#![allow(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![allow(clippy::expect_used, clippy::string_slice, reason = "a test fails by a panic")]
+#![allow(clippy::disallowed_methods, reason = "tests do I/O")]
+#![allow(clippy::expect_used, clippy::string_slice, reason = "tests fail by panicking")]
 mod completions;
-mod laws;
+mod properties;
 
 use rmq::values::editor;
 use rmq::yaml::{FieldPath, Node, Value};
 
-/// Returns the path of names and numbers between dots.
-fn path(words: &str) -> FieldPath {
-    words.split('.').fold(FieldPath::root(), |path, word| match word.parse() {
+/// Parses a dotted path of keys and indexes.
+fn path(dotted: &str) -> FieldPath {
+    dotted.split('.').fold(FieldPath::root(), |path, segment| match segment.parse() {
         Ok(index) => path.index(index),
-        Err(_) => path.key(word),
+        Err(_) => path.key(segment),
     })
 }
 
@@ -30,7 +30,7 @@ fn removed(text: &str, at: &str) -> String {
 }
 
 #[test]
-fn a_value_is_set_where_it_stands_and_comments_stay() {
+fn a_value_is_set_in_place_and_comments_are_kept() {
     let text = "# 我们的集群\nbroker:\n  replicas: 3   # 奇数\n  # groups\n  groups: 1\n";
     assert_eq!(set(text, "broker.replicas", 5), text.replace("3 ", "5 "));
     assert_eq!(set(text, "broker.port", 30011), format!("{text}  port: 30011\n"));
@@ -38,14 +38,14 @@ fn a_value_is_set_where_it_stands_and_comments_stay() {
 }
 
 #[test]
-fn texts_without_values_take_a_first_one() {
+fn a_value_can_be_added_to_an_empty_document() {
     assert_eq!(set("", "mode", "dledger"), "mode: dledger\n");
     assert_eq!(set("# nothing yet\n", "broker.replicas", 5), "# nothing yet\nbroker:\n  replicas: 5\n");
     assert_eq!(set("---\n# nothing yet\n", "mode", "dledger"), "---\n# nothing yet\nmode: dledger\n");
 }
 
 #[test]
-fn flow_style_and_windows_line_ends_stay_what_they_are() {
+fn flow_style_and_crlf_are_preserved() {
     assert_eq!(set("broker: {replicas: 3}\r\n", "broker.groups", 2), "broker: {replicas: 3, \"groups\": 2}\r\n");
     assert_eq!(set("broker:\r\n  replicas: 3\r\n", "broker.groups", 2), "broker:\r\n  replicas: 3\r\n  groups: 2\r\n");
 }
@@ -64,14 +64,14 @@ fn a_wrapped_document_is_changed_below_its_spec() {
 }
 
 #[test]
-fn quoted_numbers_and_booleans_are_given_as_what_they_are() {
+fn quoted_numbers_and_booleans_are_coerced_to_the_field_type() {
     let given = editor::given("console: {enabled: 'yes'}\nbroker: {groups: \"2\"}\nclusterName: \"2\"\n");
-    let want = r#"{"console":{"enabled":true},"broker":{"groups":2},"clusterName":"2"}"#;
-    assert_eq!(serde_json::to_string(&given).expect("JSON"), want);
+    let expected = r#"{"console":{"enabled":true},"broker":{"groups":2},"clusterName":"2"}"#;
+    assert_eq!(serde_json::to_string(&given).expect("JSON"), expected);
 }
 
 #[test]
-fn what_a_removal_leaves_empty_goes_with_it() {
+fn a_removal_also_removes_emptied_parents() {
     assert_eq!(removed("mode: dledger\nbroker:\n  jvm:\n    heap: 1Gi\n", "broker.jvm.heap"), "mode: dledger\n");
     assert_eq!(removed("broker:\n  jvm:\n    heap: 1Gi\n  groups: 1\n", "broker.jvm.heap"), "broker:\n  groups: 1\n");
     assert_eq!(removed("nodes:\n- name: a\n- name: b\n", "nodes.0"), "nodes:\n- name: b\n");
@@ -81,7 +81,7 @@ fn what_a_removal_leaves_empty_goes_with_it() {
 }
 
 #[test]
-fn rows_grow_at_their_end() {
+fn list_items_are_appended() {
     let row = || {
         let mut mapping = rmq::yaml::Mapping::new();
         mapping.insert(rmq::yaml::Entry { key: "name".into(), key_location: None, value: Node::generated("b") });
@@ -92,17 +92,17 @@ fn rows_grow_at_their_end() {
 }
 
 #[test]
-fn what_cannot_be_changed_in_place_is_refused_with_its_reason() {
-    let refused = |text: &str| {
-        let found = editor::edit(text, &path("broker.replicas"), Some(Node::generated(5))).expect_err("an edit");
-        found.iter().map(|one| format!("{} {}", one.code, one.message)).collect::<Vec<_>>().join("\n")
+fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
+    let rejection = |text: &str| {
+        let errors = editor::edit(text, &path("broker.replicas"), Some(Node::generated(5))).expect_err("an edit");
+        errors.iter().map(|error| format!("{} {}", error.code, error.message)).collect::<Vec<_>>().join("\n")
     };
     assert_eq!(
-        refused("broker: [\n"),
+        rejection("broker: [\n"),
         "RMQ061 `broker.replicas` cannot be changed in place: the document cannot be read (line 1)"
     );
     assert_eq!(
-        refused("a: &a {replicas: 3}\nbroker: *a\n"),
+        rejection("a: &a {replicas: 3}\nbroker: *a\n"),
         "RMQ061 `broker.replicas` cannot be changed in place: an anchor or alias stands there (line 1)"
     );
     for (text, reason) in [
@@ -112,21 +112,21 @@ fn what_cannot_be_changed_in_place_is_refused_with_its_reason() {
         ("mode: dledger\nbroker:\n  replicas: [\n", "the document cannot be read (line 3)"),
         ("mode: dledger\n--- broker\n", "the document cannot be read (line 2)"),
     ] {
-        assert_eq!(refused(text), format!("RMQ061 `broker.replicas` cannot be changed in place: {reason}"), "{text}");
+        assert_eq!(rejection(text), format!("RMQ061 `broker.replicas` cannot be changed in place: {reason}"), "{text}");
     }
 }
 
 #[test]
-fn a_value_is_found_or_what_is_around_it() {
+fn place_returns_the_value_or_its_nearest_parent() {
     let text = "# 中文\nbroker:\n  replicas: 3\n";
-    let found = |at: &str| editor::place(text, &path(at)).map(|range| text[range].trim_end());
-    assert_eq!(found("broker.replicas"), Some("3"));
-    assert_eq!(found("broker.groups"), Some("replicas: 3"));
+    let locate = |at: &str| editor::place(text, &path(at)).map(|range| text[range].trim_end());
+    assert_eq!(locate("broker.replicas"), Some("3"));
+    assert_eq!(locate("broker.groups"), Some("replicas: 3"));
     assert_eq!(editor::place("a: [", &path("a")), None);
 }
 
 #[test]
-fn the_table_of_fields_is_that_of_the_schema() {
+fn the_field_table_matches_the_schema() {
     let schema: serde_json::Value =
         serde_json::from_str(&rmq::values::schema(rmq::i18n::Language::English)).expect("JSON");
     let properties = schema["properties"].as_object().expect("an object");

@@ -1,8 +1,8 @@
-//! Accounts keep their credentials and gain no permission. `cargo xtask prove import-acl` asks RocketMQ itself.
+//! Accounts keep their credentials and gain no permission. `cargo xtask prove import-acl` verifies this with RocketMQ.
 
 use std::fmt::Write;
 
-use super::Desk;
+use super::Importer;
 
 const ADMIN: &str = "accounts:\n- {accessKey: the-admin, secretKey: abcdefgh, admin: true}\n";
 
@@ -17,12 +17,13 @@ fn rules(values: &str) -> String {
     users.flat_map(|user| user["rules"].as_sequence().into_iter().flatten()).map(rule).collect::<Vec<_>>().join(" ")
 }
 
-/// Checks rows of: the fields of an account, its new rules, and a part of the warning or nothing.
-fn check(desk: &Desk, rows: &[(&str, &str, &str)]) {
-    for (fields, want, warning) in rows {
-        let (values, said) = desk.import(&[&format!("{ADMIN}- {{accessKey: shop, secretKey: abcdefgh, {fields}}}\n")]);
-        assert_eq!(rules(&values), *want, "{fields}");
-        assert!(said.contains(warning) && said.is_empty() == warning.is_empty(), "{fields}: {said}");
+/// Checks rows of: an account's fields, its expected rules, and part of the expected warning (empty for none).
+fn check(importer: &Importer, rows: &[(&str, &str, &str)]) {
+    for (fields, expected, warning) in rows {
+        let (values, warnings) =
+            importer.import(&[&format!("{ADMIN}- {{accessKey: shop, secretKey: abcdefgh, {fields}}}\n")]);
+        assert_eq!(rules(&values), *expected, "{fields}");
+        assert!(warnings.contains(warning) && warnings.is_empty() == warning.is_empty(), "{fields}: {warnings}");
     }
 }
 
@@ -36,7 +37,7 @@ fn expressible_permissions_are_kept_without_a_warning() {
         ("defaultTopicPerm: SUB, <<: {defaultTopicPerm: PUB, defaultGroupPerm: SUB}", "topic:*=sub group:*=sub", ""),
         ("whiteRemoteAddress: '', topicPerms: [], admin: no", "", ""),
     ];
-    check(&Desk::new("exact"), &rows);
+    check(&Importer::new("exact"), &rows);
 }
 
 #[test]
@@ -60,21 +61,21 @@ fn other_permissions_are_reduced_and_reported() {
         ("admin: maybe", "", "`shop` (admin, 0:3)"),
         ("admin: true", "topic:*=pubSub group:*=pubSub", "can only produce and consume: `shop`"),
     ];
-    check(&Desk::new("reduced"), &rows);
+    check(&Importer::new("reduced"), &rows);
 }
 
 #[test]
 fn a_reduced_default_still_covers_the_imported_topics() {
-    let desk = Desk::new("listed");
+    let importer = Importer::new("listed");
     let account = "- {accessKey: shop, secretKey: abcdefgh, defaultTopicPerm: PUB|SUB, topicPerms: [archive=DENY]}";
-    let (values, said) = desk.import(&[&format!("{ADMIN}{account}"), &desk.read("metadata.json")]);
+    let (values, warnings) = importer.import(&[&format!("{ADMIN}{account}"), &importer.read("metadata.json")]);
     assert_eq!(rules(&values), "topic:fifo=pubSub topic:orders=pubSub");
-    assert!(said.contains("only the imported topics and groups: `shop` (topicPerms: archive=DENY)"), "{said}");
+    assert!(warnings.contains("only the imported topics and groups: `shop` (topicPerms: archive=DENY)"), "{warnings}");
 }
 
 #[test]
 fn added_rules_do_not_grow_with_accounts_times_topics() {
-    let desk = Desk::new("bounded");
+    let importer = Importer::new("bounded");
     let mut text = ADMIN.to_owned();
     for number in 0..500 {
         writeln!(text, "- {{accessKey: u{number}, secretKey: x, defaultTopicPerm: SUB, topicPerms: [t0=DENY]}}")
@@ -82,50 +83,61 @@ fn added_rules_do_not_grow_with_accounts_times_topics() {
     }
     text += "topicConfigTable:\n";
     (0..500).for_each(|number| writeln!(text, "  t{number}: {{writeQueueNums: 1}}").unwrap());
-    let count = desk.import(&[&text]).0.matches("- topic: ").count();
+    let count = importer.import(&[&text]).0.matches("- topic: ").count();
     assert!((499..10_000).contains(&count), "{count}");
 }
 
 #[test]
 fn a_restricted_administrator_does_not_become_a_superuser() {
-    let desk = Desk::new("restricted");
-    let (values, said) = desk.import(&["accounts: [{accessKey: ops, secretKey: x, admin: true, topicPerms: [a=SUB]}]"]);
+    let importer = Importer::new("restricted");
+    let (values, warnings) =
+        importer.import(&["accounts: [{accessKey: ops, secretKey: x, admin: true, topicPerms: [a=SUB]}]"]);
     assert_eq!(rules(&values), "topic:a=sub");
-    assert!(!desk.read("secrets.yaml").contains("username") && said.contains("unrestricted: `ops`"), "{said}");
+    assert!(
+        !importer.read("secrets.yaml").contains("username") && warnings.contains("unrestricted: `ops`"),
+        "{warnings}"
+    );
 }
 
 #[test]
 fn definitions_of_one_account_are_intersected() {
-    let desk = Desk::new("twice");
+    let importer = Importer::new("twice");
     let first = format!("{ADMIN}- {{accessKey: shop, secretKey: first, defaultTopicPerm: PUB|SUB}}");
-    let (once, _) = desk.import(&[&first]);
-    assert_eq!(desk.import(&[&first, &first]), (once, String::new()));
+    let (once, _) = importer.import(&[&first]);
+    assert_eq!(importer.import(&[&first, &first]), (once, String::new()));
     let second = "accounts: [{accessKey: shop, secretKey: second, defaultTopicPerm: SUB, defaultGroupPerm: SUB}]";
-    let (values, said) = desk.import(&[&first, second]);
+    let (values, warnings) = importer.import(&[&first, second]);
     assert_eq!(rules(&values), "topic:*=sub");
-    assert!(said.contains("`shop` (1:1)") && desk.read("secrets.yaml").contains("password: first"), "{said}");
+    assert!(
+        warnings.contains("`shop` (1:1)") && importer.read("secrets.yaml").contains("password: first"),
+        "{warnings}"
+    );
 }
 
 #[test]
 fn credentials_keep_their_text() {
-    let desk = Desk::new("text");
+    let importer = Importer::new("text");
     let converted = ["01234567", "08765432", "1234_5678", "1234567e8", "0x1234abcd", "1.50", "2024-01-31", "off"];
     let unchanged = ["12345678", "123456789012345678901234567890", "1.2.3.4", "12e45abc", "true"];
     for text in converted.iter().chain(&unchanged) {
         for quote in ["", "'"] {
             let value = format!("{quote}{text}{quote}");
-            let (_, said) =
-                desk.import(&[&format!("accounts:\n- accessKey: {value}\n  secretKey: {value}\n  admin: true")]);
-            let secret: serde_yaml::Value = serde_yaml::from_str(&desk.read("secrets.yaml")).unwrap();
+            let (_, warnings) =
+                importer.import(&[&format!("accounts:\n- accessKey: {value}\n  secretKey: {value}\n  admin: true")]);
+            let secret: serde_yaml::Value = serde_yaml::from_str(&importer.read("secrets.yaml")).unwrap();
             assert_eq!([&secret["stringData"]["username"], &secret["stringData"]["password"]], [text, text]);
-            assert_eq!(said.contains("(secretKey)"), quote.is_empty() && converted.contains(text), "{value}: {said}");
+            assert_eq!(
+                warnings.contains("(secretKey)"),
+                quote.is_empty() && converted.contains(text),
+                "{value}: {warnings}"
+            );
         }
     }
 }
 
 #[test]
 fn an_acl_file_without_usable_accounts_still_enables_acl() {
-    let desk = Desk::new("unusable");
+    let importer = Importer::new("unusable");
     for (text, warning) in [
         ("accounts: []", "`rocketmq-admin`"),
         ("globalWhiteRemoteAddresses: ['192.0.2.{1,2}']", "`192.0.2.{1,2}`"),
@@ -137,15 +149,15 @@ fn an_acl_file_without_usable_accounts_still_enables_acl() {
         ("accounts: [{accessKey: shop, secretKey: x}]\naccounts: []", "same key: `0` (accounts, 0:1)"),
         ("accounts: []\n...\naccounts: [{accessKey: shop, secretKey: x}]", "`0` (0:3)"),
     ] {
-        let (values, said) = desk.import(&[text]);
+        let (values, warnings) = importer.import(&[text]);
         assert_eq!(values, "acl:\n  enabled: true\n  adminSecret: rocketmq-admin\n", "{text}");
-        assert!(said.contains(warning), "{text}: {said}");
+        assert!(warnings.contains(warning), "{text}: {warnings}");
     }
 }
 
 #[test]
 fn a_misplaced_password_is_in_no_message() {
-    let desk = Desk::new("misplaced");
+    let importer = Importer::new("misplaced");
     for account in [
         "{accessKey: shop, secretkey: MARKER}",
         "{accessKey: shop, secretKey:MARKER }",
@@ -159,8 +171,8 @@ fn a_misplaced_password_is_in_no_message() {
         "accessKey: shop\n    secretKey:MARKER",
         "MARKER",
     ] {
-        desk.write("acl.yml", format!("accounts:\n- {account}\n"));
-        let output = desk.call("import acl.yml");
+        importer.write("acl.yml", format!("accounts:\n- {account}\n"));
+        let output = importer.run("import acl.yml");
         let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert!(printed.contains("[RMQ0") && !printed.contains("MARKER"), "{account}: {printed}");
     }

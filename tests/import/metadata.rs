@@ -1,20 +1,20 @@
 //! Every topic and consumer group, and each of their fields, is imported or reported.
 
-use super::Desk;
+use super::Importer;
 
 fn topics(entries: &str) -> String {
     format!(r#"{{"topicConfigTable":{{{entries}}}}}"#)
 }
 
-fn has_warning(said: &str, warning: &str) -> bool {
-    said.contains(warning) && said.is_empty() == warning.is_empty()
+fn has_warning(warnings: &str, warning: &str) -> bool {
+    warnings.contains(warning) && warnings.is_empty() == warning.is_empty()
 }
 
 #[test]
 fn each_topic_field_is_kept_or_reported() {
-    let desk = Desk::new("topic-fields");
+    let importer = Importer::new("topic-fields");
     let defaults = r#""topicName":"t","order":false,"topicSysFlag":0,"attributes":{"queue.type":"SimpleCQ"}"#;
-    for (fields, want, warning) in [
+    for (fields, expected, warning) in [
         (defaults, "", ""),
         (r#""perm":6.0,"topicSysFlag":0.0,"readQueueNums":"4""#, "", ""),
         ("// a comment\n\"future\":1", "", "`t` (future, 0:2)"),
@@ -35,15 +35,15 @@ fn each_topic_field_is_kept_or_reported() {
         (r#""future":1"#, "", "`t` (future, 0:1)"),
         (r#""perm":4,"perm":6"#, "", "same key: `t` (perm, 0:1)"),
     ] {
-        let (values, said) = desk.import(&[&topics(&format!(r#""t":{{"writeQueueNums":4,{fields}}}"#))]);
-        assert_eq!(values, format!("topics:\n- name: t\n  queues: 4\n{want}"), "{fields}");
-        assert!(has_warning(&said, warning), "{fields}: {said}");
+        let (values, warnings) = importer.import(&[&topics(&format!(r#""t":{{"writeQueueNums":4,{fields}}}"#))]);
+        assert_eq!(values, format!("topics:\n- name: t\n  queues: 4\n{expected}"), "{fields}");
+        assert!(has_warning(&warnings, warning), "{fields}: {warnings}");
     }
 }
 
 #[test]
-fn a_topic_that_is_left_out_is_named() {
-    let desk = Desk::new("left-out");
+fn a_skipped_topic_is_reported() {
+    let importer = Importer::new("left-out");
     for (name, topic) in [
         ("t", r#"{"perm":"rw"}"#),
         ("t", r#"{"perm":0}"#),
@@ -57,15 +57,16 @@ fn a_topic_that_is_left_out_is_named() {
         ("rocketmq-broker", "{}"),
         ("%RETRY%g", r#"{"perm":2}"#),
     ] {
-        let (values, said) = desk.import(&[&topics(&format!(r#""kept":{{"writeQueueNums":1}},"{name}":{topic}"#))]);
+        let (values, warnings) =
+            importer.import(&[&topics(&format!(r#""kept":{{"writeQueueNums":1}},"{name}":{topic}"#))]);
         assert_eq!(values, "topics:\n- name: kept\n  queues: 1\n", "{name}: {topic}");
-        assert!(said.contains(&format!("`{name}`")), "{name}: {topic}: {said}");
+        assert!(warnings.contains(&format!("`{name}`")), "{name}: {topic}: {warnings}");
     }
 }
 
 #[test]
 fn only_real_system_topics_are_skipped() {
-    let desk = Desk::new("system");
+    let importer = Importer::new("system");
     let table = |rows: &[(&str, u8, u8)]| {
         let row =
             |(name, perm, queues): &(&str, u8, u8)| format!(r#""{name}":{{"perm":{perm},"writeQueueNums":{queues}}}"#);
@@ -75,45 +76,45 @@ fn only_real_system_topics_are_skipped() {
     let five = [("rmq_sys_REVIVE_LOG_prod", 6, 8), ("rmq_sys_SYNC_BROKER_MEMBER_b-a", 1, 1)];
     let similar = [("DefaultHeartBeatSyncerTopic2", 6, 1), ("pay_REPLY_TOPIC", 6, 1)];
     let pay = [("pay", 7, 1)];
-    for (rows, want, warning) in [
+    for (rows, expected, warning) in [
         ([&four[..], &similar].concat(), "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC", ""),
         ([&four[..], &five, &pay, &similar[1..]].concat(), "pay pay_REPLY_TOPIC", "imported: `pay` (perm: 7)"),
         // In RocketMQ 4, either topic could be the one of the broker.
         ([&four[..], &pay].concat(), "b-a pay", "`b-a` (perm: 7), `pay` (perm: 7)"),
     ] {
-        let (values, said) = desk.import(&[&table(&rows)]);
+        let (values, warnings) = importer.import(&[&table(&rows)]);
         let names: Vec<&str> = values.lines().filter_map(|line| line.strip_prefix("- name: ")).collect();
-        assert_eq!(names.join(" "), want);
-        assert!(has_warning(&said, warning), "{said}");
+        assert_eq!(names.join(" "), expected);
+        assert!(has_warning(&warnings, warning), "{warnings}");
     }
 }
 
 #[test]
 fn differences_and_repetitions_between_files_are_reported() {
-    let desk = Desk::new("between");
+    let importer = Importer::new("between");
     let [closed, open] = [4, 6].map(|perm| topics(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
-    let (values, said) = desk.import(&[&closed, &open]);
+    let (values, warnings) = importer.import(&[&closed, &open]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\n  allow: sub\n");
-    assert!(said.contains("`t` (perm)"), "{said}");
-    assert!(desk.import(&[&open, &open]).1.contains("counted again: `1:1`"));
-    assert!(desk.import(&[&format!("{open}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)"));
+    assert!(warnings.contains("`t` (perm)"), "{warnings}");
+    assert!(importer.import(&[&open, &open]).1.contains("counted again: `1:1`"));
+    assert!(importer.import(&[&format!("{open}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)"));
 }
 
 #[test]
 fn fastjson_keys_and_numeric_names_are_read() {
-    let desk = Desk::new("fastjson");
+    let importer = Importer::new("fastjson");
     let first =
         r#"{"topicConfigTable":{"t":{"writeQueueNums":8}},"topicQueueMappingDetailMap":{"t":{"q":{0:[{"a":1}]}}}}"#;
-    let (values, said) = desk.import(&[&format!(r#"{first}{{"subscriptionGroupTable":{{"g":{{}}}}}}"#)]);
+    let (values, warnings) = importer.import(&[&format!(r#"{first}{{"subscriptionGroupTable":{{"g":{{}}}}}}"#)]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\ngroups:\n- name: g\n");
-    assert!(said.contains("static topics are not imported: `t`"), "{said}");
-    let (values, _) = desk.import(&["subscriptionGroupTable:\n  007: {}\n  7: {}\n  on: {}\n"]);
+    assert!(warnings.contains("static topics are not imported: `t`"), "{warnings}");
+    let (values, _) = importer.import(&["subscriptionGroupTable:\n  007: {}\n  7: {}\n  on: {}\n"]);
     assert_eq!(values, "groups:\n- name: \"007\"\n- name: \"7\"\n- name: \"on\"\n");
 }
 
 #[test]
 fn each_group_field_is_kept_or_reported() {
-    let desk = Desk::new("group-fields");
+    let importer = Importer::new("group-fields");
     for (fields, rest, is_kept, warning) in [
         (
             r#""retryQueueNums":1,"groupRetryPolicy":{"type":"CUSTOMIZED"}"#,
@@ -133,16 +134,16 @@ fn each_group_field_is_kept_or_reported() {
         ("", r#""forbiddenTable":{"g":{"t":4}}"#, false, "`g` (forbiddenTable: t)"),
     ] {
         let groups = format!(r#""CID_RMQ_SYS_TRANS":{{}},"CID_SYS_RMQ_mine":{{}},"g":{{{fields}}}"#);
-        let (values, said) = desk.import(&[&format!(r#"{{"subscriptionGroupTable":{{{groups}}},{rest}}}"#)]);
+        let (values, warnings) = importer.import(&[&format!(r#"{{"subscriptionGroupTable":{{{groups}}},{rest}}}"#)]);
         assert_eq!(values, format!("groups:\n- name: CID_SYS_RMQ_mine\n{}", if is_kept { "- name: g\n" } else { "" }));
-        assert!(has_warning(&said, warning), "{fields} {rest}: {said}");
+        assert!(has_warning(&warnings, warning), "{fields} {rest}: {warnings}");
     }
 }
 
 #[test]
 fn a_name_cannot_escape_from_the_comment_that_lists_it() {
     let entries: Vec<String> = (0..60).map(|number| format!(r#""{number}\nmode: x\u2028mode: y":{{}}"#)).collect();
-    let (values, _) = Desk::new("comment").import(&[&topics(&entries.join(","))]);
+    let (values, _) = Importer::new("comment").import(&[&topics(&entries.join(","))]);
     assert_eq!(values.lines().count(), 61);
     assert!(values.split_terminator(['\n', '\u{2028}']).all(|line| line.starts_with('#')), "{values}");
 }

@@ -1,21 +1,21 @@
 // Runs every case of the parity test in one node process:
 //   node run.mjs wasi|web BUILD CASES.json OUT
-// and leaves in OUT what came of each: ID.stdout, ID.stderr, ID.code.
+// It writes each result to OUT: ID.stdout, ID.stderr and ID.code.
 import { closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { WASI } from "node:wasi";
 
-const [edge, build, list, out] = process.argv.slice(2);
+const [frontEnd, build, list, out] = process.argv.slice(2);
 const cases = JSON.parse(readFileSync(list, "utf8"));
-const run = edge === "wasi" ? await wasi(build) : web(build);
+const run = frontEnd === "wasi" ? await wasi(build) : web(build);
 
 for (const [index, test] of cases.entries()) {
   writeFileSync(join(out, `${test.id}.code`), String(await run(test)));
-  if ((index + 1) % 100 === 0) console.error(`    ${edge}: ${index + 1} of ${cases.length} cases`);
+  if ((index + 1) % 100 === 0) console.error(`    ${frontEnd}: ${index + 1} of ${cases.length} cases`);
 }
 
-/** The command line: the module is compiled once, each case gets an instance and a view of its own folder. */
+/** Runs the CLI. The module is compiled once; each case gets its own instance and preopened directory. */
 async function wasi(path) {
   const module = await WebAssembly.compile(readFileSync(path));
   return async ({ id, folder, args }) => {
@@ -42,7 +42,7 @@ async function wasi(path) {
   };
 }
 
-/** The web module: one instance for all cases, as in a page. */
+/** Runs the web module, with one instance for all cases, as in the web UI. */
 function web(path) {
   const { render } = createRequire(import.meta.url)(path);
   return ({ id, request }) => {
@@ -54,7 +54,7 @@ function web(path) {
   };
 }
 
-/** Takes out what the page has besides, once its offsets are found to name the same characters. */
+/** Removes the UTF-16 offsets that only the web UI gets, after checking them against the byte offsets. */
 function asPrinted({ from, to, ...finding }, { cluster }) {
   const file = cluster.values.find(({ name }) => name === finding.file);
   if (file) {

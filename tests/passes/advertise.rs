@@ -1,6 +1,6 @@
-//! `advertise`.
+//! The `advertise` pass.
 
-use crate::run::{Case, Want, check, pass};
+use crate::run::{Case, Expected, check, pass};
 
 /// A StatefulSet of brokers, its headless Service and its broker.conf.
 fn brokers(namespace: &str, replicas: u32, file: &str, conf: &str, service: &str) -> String {
@@ -46,8 +46,8 @@ const ONE: &str = "\n  broker.conf: |\n    brokerName=a";
 const MQ: &str = "\n  namespace: mq";
 
 #[test]
-fn pods_with_a_name_and_a_file_of_their_own_tell_it() {
-    let both = |host: [&'static str; 2]| Want::Changed { new: host.to_vec(), gone: vec![] };
+fn a_pod_with_a_stable_name_and_its_own_config_advertises_that_name() {
+    let both = |host: [&'static str; 2]| Expected::Changed { added: host.to_vec(), removed: vec![] };
     let per_pod = "\n  b-0.conf: |\n    brokerName=a\n    brokerIP1=x\n  b-1.conf: |\n    # 第二\n    brokerName=a\n    brokerIP2=y";
     check(
         "advertise",
@@ -55,32 +55,51 @@ fn pods_with_a_name_and_a_file_of_their_own_tell_it() {
             Case {
                 name: "one Pod",
                 stream: brokers(MQ, 1, "broker.conf", ONE, HEADLESS),
-                want: both(["brokerIP1=b-0.headless.mq.svc", "brokerIP2=b-0.headless.mq.svc"]),
+                expected: both(["brokerIP1=b-0.headless.mq.svc", "brokerIP2=b-0.headless.mq.svc"]),
             },
             Case {
-                name: "the namespace of the call",
+                name: "the release namespace",
                 stream: brokers("", 1, "broker.conf", ONE, HEADLESS),
-                want: both(["brokerIP1=b-0.headless.prod.svc", "brokerIP2=b-0.headless.prod.svc"]),
+                expected: both(["brokerIP1=b-0.headless.prod.svc", "brokerIP2=b-0.headless.prod.svc"]),
             },
             Case {
                 name: "a file for each Pod, and only what is missing",
                 stream: brokers(MQ, 2, "$(POD).conf", per_pod, HEADLESS),
-                want: both(["brokerIP2=b-0.headless.mq.svc", "brokerIP1=b-1.headless.mq.svc"]),
+                expected: both(["brokerIP2=b-0.headless.mq.svc", "brokerIP1=b-1.headless.mq.svc"]),
             },
         ],
     );
-    let unended = brokers(MQ, 1, "broker.conf", "\n  broker.conf: brokerName=a", HEADLESS);
-    let done = pass("advertise", &unended).text;
+    let no_final_newline = brokers(MQ, 1, "broker.conf", "\n  broker.conf: brokerName=a", HEADLESS);
+    let output = pass("advertise", &no_final_newline).text;
     assert!(
-        done.contains("    brokerName=a\n    brokerIP1=b-0.headless.mq.svc\n    brokerIP2=b-0.headless.mq.svc\n---"),
-        "{done}"
+        output.contains("    brokerName=a\n    brokerIP1=b-0.headless.mq.svc\n    brokerIP2=b-0.headless.mq.svc\n---"),
+        "{output}"
     );
 }
 
 #[test]
-fn an_address_that_is_not_sure_is_not_written() {
-    let told = "\n  broker.conf: |\n    brokerIP1=x\n    brokerIP2=x";
-    let told_after_brace = "\n  broker.conf: |\n    {# x #}\n    brokerIP1=x\n    brokerIP2=x";
+fn a_configured_address_is_unchanged() {
+    let configured = "\n  broker.conf: |\n    brokerIP1=x\n    brokerIP2=x";
+    let configured_after_brace = "\n  broker.conf: |\n    {# x #}\n    brokerIP1=x\n    brokerIP2=x";
+    check(
+        "advertise",
+        vec![
+            Case {
+                name: "already configured",
+                stream: brokers(MQ, 1, "broker.conf", configured, HEADLESS),
+                expected: Expected::Unchanged,
+            },
+            Case {
+                name: "configured in a file that begins like JSON",
+                stream: brokers(MQ, 1, "broker.conf", configured_after_brace, HEADLESS),
+                expected: Expected::Unchanged,
+            },
+        ],
+    );
+}
+
+#[test]
+fn an_uncertain_address_is_not_written() {
     let outside = brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: mq}\nspec: {type: NodePort, selector: {app: b}, ports: [{port: 10911}]}\n";
     let with = |line: &str| {
@@ -90,65 +109,66 @@ fn an_address_that_is_not_sure_is_not_written() {
     check(
         "advertise",
         vec![
-            Case { name: "told", stream: brokers(MQ, 1, "broker.conf", told, HEADLESS), want: Want::Fine },
-            Case {
-                name: "told in a file that begins like JSON",
-                stream: brokers(MQ, 1, "broker.conf", told_after_brace, HEADLESS),
-                want: Want::Fine,
-            },
             Case {
                 name: "a shared file",
                 stream: brokers(MQ, 2, "broker.conf", ONE, HEADLESS),
-                want: Want::Left("`broker.conf` gets no brokerIP1 and brokerIP2: several Pods read it"),
+                expected: Expected::Skipped("`broker.conf` gets no brokerIP1 and brokerIP2: several Pods read it"),
             },
             Case {
                 name: "no headless Service",
                 stream: brokers(MQ, 1, "broker.conf", ONE, ""),
-                want: Want::Left("Service mq/headless is not headless"),
+                expected: Expected::Skipped("Service mq/headless is not headless"),
             },
             Case {
                 name: "unready Pods are hidden",
                 stream: brokers(MQ, 1, "broker.conf", ONE, "\n  clusterIP: None"),
-                want: Want::Left("set publishNotReadyAddresses"),
+                expected: Expected::Skipped("set publishNotReadyAddresses"),
             },
             Case {
                 name: "another Service",
                 stream: brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
                     .replace("serviceName: headless", "serviceName: other"),
-                want: Want::Left("Service other of its StatefulSet is not in the stream"),
+                expected: Expected::Skipped("Service other of its StatefulSet is not in the stream"),
             },
-            Case { name: "clients outside", stream: outside, want: Want::Left("Service mq/outside stands before it") },
+            Case {
+                name: "external clients",
+                stream: outside,
+                expected: Expected::Skipped("Service mq/outside stands before it"),
+            },
             Case {
                 name: "host network",
                 stream: with("hostNetwork: true"),
-                want: Want::Left("its Pods have the addresses of their nodes"),
+                expected: Expected::Skipped("its Pods have the addresses of their nodes"),
             },
             Case {
                 name: "another DNS",
                 stream: with("dnsPolicy: Default"),
-                want: Want::Left("its Pods do not use the DNS of the Kubernetes cluster"),
+                expected: Expected::Skipped("its Pods do not use the DNS of the Kubernetes cluster"),
             },
             Case {
                 name: "a Deployment",
                 stream: brokers(MQ, 1, "broker.conf", ONE, HEADLESS)
                     .replace("kind: StatefulSet", "kind: Deployment")
                     .replace("  serviceName: headless\n", ""),
-                want: Want::Left("Pods of a Deployment have no names that stay"),
+                expected: Expected::Skipped("Pods of a Deployment have no names that stay"),
             },
         ],
     );
 }
 
 #[test]
-fn the_service_of_the_pod_is_the_one_that_is_named() {
-    let of_pod = |number: u32| {
+fn the_report_names_the_service_of_the_pod() {
+    let pod_service = |number: u32| {
         format!(
             "---\napiVersion: v1\nkind: Service\nmetadata: {{name: b-{number}, namespace: mq}}\nspec: {{type: NodePort, \
              selector: {{app: b, statefulset.kubernetes.io/pod-name: b-{number}}}, ports: [{{port: 10911}}]}}\n"
         )
     };
     let files = "\n  b-0.conf: |\n    brokerName=a\n  b-1.conf: |\n    brokerName=a";
-    let each = brokers(MQ, 2, "$(POD).conf", files, HEADLESS) + &of_pod(0) + &of_pod(1);
-    let want = "`b-1.conf` gets no brokerIP1 and brokerIP2: Service mq/b-1 stands before it";
-    check("advertise", vec![Case { name: "clients outside of each Pod", stream: each, want: Want::Left(want) }]);
+    let each = brokers(MQ, 2, "$(POD).conf", files, HEADLESS) + &pod_service(0) + &pod_service(1);
+    let expected = "`b-1.conf` gets no brokerIP1 and brokerIP2: Service mq/b-1 stands before it";
+    check(
+        "advertise",
+        vec![Case { name: "one external Service per Pod", stream: each, expected: Expected::Skipped(expected) }],
+    );
 }

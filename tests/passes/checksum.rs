@@ -1,8 +1,8 @@
-//! `checksum`.
+//! The `checksum` pass.
 
 use rmq::post_render::Config;
 
-use crate::run::{Case, Want, check, pass, run};
+use crate::run::{Case, Expected, check, pass, run};
 
 fn stream(conf: &str, metadata: &str) -> String {
     format!(
@@ -38,14 +38,16 @@ data:
 
 /// Returns the hash that the pass writes.
 fn hash(stream: &str) -> String {
-    let done = pass("checksum", stream).text;
-    let line =
-        done.lines().find(|line| line.contains("rmq.dev/mounted-config-checksum")).unwrap_or_else(|| panic!("{done}"));
+    let output = pass("checksum", stream).text;
+    let line = output
+        .lines()
+        .find(|line| line.contains("rmq.dev/mounted-config-checksum"))
+        .unwrap_or_else(|| panic!("{output}"));
     line.split(": ").nth(1).unwrap().to_owned()
 }
 
 #[test]
-fn the_hash_is_that_of_everything_mounted_and_of_nothing_else() {
+fn the_checksum_covers_exactly_the_mounted_content() {
     let first = hash(&stream("brokerId=0", ""));
     assert_eq!(hash(&stream("brokerId=0", "").replace("name: b\n", "name: b2\n")), first, "another name");
     assert_eq!(
@@ -67,16 +69,16 @@ fn the_hash_is_that_of_everything_mounted_and_of_nothing_else() {
 
 #[test]
 fn keys_that_are_not_mounted_do_not_count() {
-    let whole = "configMap: {name: c}";
-    let one = "configMap: {name: c, items: [{key: broker.conf, path: broker.conf}]}";
-    let part = ("mountPath: /etc/mq}", "mountPath: /etc/mq/broker.conf, subPath: broker.conf}");
+    let all_keys = "configMap: {name: c}";
+    let one_key = "configMap: {name: c, items: [{key: broker.conf, path: broker.conf}]}";
+    let sub_path = ("mountPath: /etc/mq}", "mountPath: /etc/mq/broker.conf, subPath: broker.conf}");
     let first = stream("brokerId=0", "");
     for (stream, is_all) in [
         (first.clone(), true),
-        (first.replace(whole, one), false),
-        (first.replace(part.0, part.1), false),
-        (first.replace(whole, one).replace(part.0, part.1), false),
-        (first.replace(part.0, "mountPath: /etc/mq, subPathExpr: $(X)}"), true),
+        (first.replace(all_keys, one_key), false),
+        (first.replace(sub_path.0, sub_path.1), false),
+        (first.replace(all_keys, one_key).replace(sub_path.0, sub_path.1), false),
+        (first.replace(sub_path.0, "mountPath: /etc/mq, subPathExpr: $(X)}"), true),
     ] {
         let before = hash(&stream);
         assert_eq!(hash(&stream.replace("other.txt: b", "other.txt: secret")) != before, is_all, "{stream}");
@@ -87,13 +89,17 @@ fn keys_that_are_not_mounted_do_not_count() {
 }
 
 #[test]
-fn a_hash_of_the_chart_or_a_reloader_suffices_unless_a_pass_changes_the_file() {
-    let own = "\n      annotations: {checksum/config: abc}";
+fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
+    let chart_checksum = "\n      annotations: {checksum/config: abc}";
     let missing = stream("brokerId=0", "").replace("{name: c}", "{name: d}");
     check(
         "checksum",
         vec![
-            Case { name: "the chart's own", stream: stream("brokerId=0", own), want: Want::Fine },
+            Case {
+                name: "the chart's own",
+                stream: stream("brokerId=0", chart_checksum),
+                expected: Expected::Unchanged,
+            },
             Case {
                 name: "a reloader",
                 stream: stream("brokerId=0", "").replacen(
@@ -101,17 +107,21 @@ fn a_hash_of_the_chart_or_a_reloader_suffices_unless_a_pass_changes_the_file() {
                     "  name: b\n  annotations: {reloader.stakater.com/auto: 'true'}\n",
                     1,
                 ),
-                want: Want::Fine,
+                expected: Expected::Unchanged,
             },
-            Case { name: "not in the stream", stream: missing, want: Want::Left("ConfigMap d is not in the stream") },
+            Case {
+                name: "not in the stream",
+                stream: missing,
+                expected: Expected::Skipped("ConfigMap d is not in the stream"),
+            },
             Case {
                 name: "nothing mounted",
                 stream: stream("brokerId=0", "").replace("{name: config, configMap: {name: c}}, ", ""),
-                want: Want::Fine,
+                expected: Expected::Unchanged,
             },
         ],
     );
-    let dirty = stream("isolateLogs=true", own);
+    let dirty = stream("isolateLogs=true", chart_checksum);
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let both = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
     let once = both(&dirty);
@@ -120,16 +130,17 @@ fn a_hash_of_the_chart_or_a_reloader_suffices_unless_a_pass_changes_the_file() {
 }
 
 #[test]
-fn the_hash_is_of_the_file_as_it_leaves_wherever_it_stands() {
+fn the_checksum_covers_the_edited_file_in_any_document_order() {
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let both = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
     let (set, map) =
         stream("isolateLogs=true", "").split_once("---\n").map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
-    let (before, behind) = (both(&format!("{map}---\n{set}")), both(&format!("{set}---\n{map}")));
-    let of = |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
-    assert_eq!(of(&before), of(&behind));
+    let (before, after) = (both(&format!("{map}---\n{set}")), both(&format!("{set}---\n{map}")));
+    let checksum_line =
+        |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
+    assert_eq!(checksum_line(&before), checksum_line(&after));
     assert_eq!(
-        of(&before).trim(),
-        format!("rmq.dev/mounted-config-checksum: {}", hash(&before.replace(&of(&before), "")))
+        checksum_line(&before).trim(),
+        format!("rmq.dev/mounted-config-checksum: {}", hash(&before.replace(&checksum_line(&before), "")))
     );
 }

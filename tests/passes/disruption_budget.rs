@@ -1,6 +1,6 @@
-//! `disruption-budget`.
+//! The `disruption-budget` pass.
 
-use crate::run::{Case, Want, check, indented, pass};
+use crate::run::{Case, Expected, check, indented, pass};
 
 fn name_servers(name: &str, replicas: u32, metadata: &str, labels: &str) -> String {
     format!(
@@ -26,14 +26,14 @@ spec:
     )
 }
 
-fn budget(name: &str, selector: &str) -> String {
+fn pdb(name: &str, selector: &str) -> String {
     format!(
         "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: {name}\nspec:\n  minAvailable: 1\n  selector: {selector}\n"
     )
 }
 
 #[test]
-fn a_budget_is_put_behind_what_has_none() {
+fn a_pdb_is_added_after_a_workload_without_one() {
     let new = &[
         "---",
         "# Source: mq/templates/ns.yaml",
@@ -57,94 +57,98 @@ fn a_budget_is_put_behind_what_has_none() {
             Case {
                 name: "none",
                 stream: name_servers("ns", 3, metadata, "{app: ns}"),
-                want: Want::Changed { new: new.to_vec(), gone: vec![] },
+                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
             Case {
-                name: "one about others",
-                stream: budget("other", "{matchLabels: {app: db}}") + &name_servers("ns", 3, metadata, "{app: ns}"),
-                want: Want::Changed { new: new.to_vec(), gone: vec![] },
+                name: "a PDB for other Pods",
+                stream: pdb("other", "{matchLabels: {app: db}}") + &name_servers("ns", 3, metadata, "{app: ns}"),
+                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
             Case {
-                name: "one without a selector selects nothing",
-                stream: budget("other", "null") + &name_servers("ns", 3, metadata, "{app: ns}"),
-                want: Want::Changed { new: new.to_vec(), gone: vec![] },
+                name: "a PDB without a selector selects nothing",
+                stream: pdb("other", "null") + &name_servers("ns", 3, metadata, "{app: ns}"),
+                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
         ],
     );
 }
 
 #[test]
-fn what_has_one_or_cannot_have_one_stays() {
+fn no_pdb_is_added_if_one_exists_or_none_can_work() {
     let servers = || name_servers("ns", 3, "", "{app: ns}");
     check(
         "disruption-budget",
         vec![
-            Case { name: "before", stream: budget("x", "{matchLabels: {app: ns}}") + &servers(), want: Want::Fine },
-            Case { name: "behind", stream: servers() + &budget("x", "{}"), want: Want::Fine },
             Case {
-                name: "one member",
+                name: "before",
+                stream: pdb("x", "{matchLabels: {app: ns}}") + &servers(),
+                expected: Expected::Unchanged,
+            },
+            Case { name: "after", stream: servers() + &pdb("x", "{}"), expected: Expected::Unchanged },
+            Case {
+                name: "one replica",
                 stream: name_servers("ns", 1, "", "{app: ns}"),
-                want: Want::Left("it has one Pod, so a budget would protect nothing or stop every drain"),
+                expected: Expected::Skipped("it has one Pod, so a budget would protect nothing or stop every drain"),
             },
             Case {
                 name: "the name is taken",
-                stream: servers() + &budget("ns", "{matchLabels: {app: db}}"),
-                want: Want::Left("the name of PodDisruptionBudget ns is taken"),
+                stream: servers() + &pdb("ns", "{matchLabels: {app: db}}"),
+                expected: Expected::Skipped("the name of PodDisruptionBudget ns is taken"),
             },
             Case {
                 name: "a kind without a size",
                 stream: servers()
                     .replace("apps/v1", "apps.kruise.io/v1beta1")
                     .replace("kind: StatefulSet", "kind: CloneSet"),
-                want: Want::Left("a budget cannot count the Pods of a CloneSet"),
+                expected: Expected::Skipped("a budget cannot count the Pods of a CloneSet"),
             },
         ],
     );
 }
 
 #[test]
-fn workloads_of_one_selector_share_a_budget() {
+fn workloads_with_the_same_selector_share_a_pdb() {
     let stream = name_servers("a", 1, "", "{app: ns}") + &name_servers("b", 1, "", "{app: ns}");
-    let done = pass("disruption-budget", &stream).text;
-    assert_eq!(done.matches("kind: PodDisruptionBudget").count(), 1, "{done}");
-    assert_eq!(pass("disruption-budget", &done).text, done);
+    let output = pass("disruption-budget", &stream).text;
+    assert_eq!(output.matches("kind: PodDisruptionBudget").count(), 1, "{output}");
+    assert_eq!(pass("disruption-budget", &output).text, output);
 }
 
 #[test]
-fn a_new_document_follows_helm_line_ends_and_lists() {
+fn a_new_pdb_follows_helm_annotations_line_endings_and_lists() {
     let servers = name_servers("ns", 3, "", "{app: ns}");
     let annotated = servers.replace(
         "  name: ns\n",
         "  name: ns\n  annotations:\n    postrenderer.helm.sh/postrender-filename: mq/a.yaml\n",
     );
-    let done = pass("disruption-budget", &annotated).text;
-    assert_eq!(done.matches("postrenderer.helm.sh/postrender-filename: mq/a.yaml\n").count(), 2, "{done}");
+    let output = pass("disruption-budget", &annotated).text;
+    assert_eq!(output.matches("postrenderer.helm.sh/postrender-filename: mq/a.yaml\n").count(), 2, "{output}");
 
-    let done = pass("disruption-budget", &servers.replace('\n', "\r\n")).text;
+    let output = pass("disruption-budget", &servers.replace('\n', "\r\n")).text;
     assert!(
-        done.ends_with("app: ns\r\n") && done.split('\n').all(|line| line.is_empty() || line.ends_with('\r')),
-        "{done}"
+        output.ends_with("app: ns\r\n") && output.split('\n').all(|line| line.is_empty() || line.ends_with('\r')),
+        "{output}"
     );
 
-    let done = pass("disruption-budget", servers.trim_end()).text;
-    assert!(done.contains("command: [sh, mqnamesrv]\n---\n"), "{done}");
+    let output = pass("disruption-budget", servers.trim_end()).text;
+    assert!(output.contains("command: [sh, mqnamesrv]\n---\n"), "{output}");
 
     let item = indented(servers.split_once("yaml\n").unwrap().1, 2);
     let list = format!("apiVersion: v1\nkind: List\nitems:\n- {}", item.trim_start());
-    let done = pass("disruption-budget", &list).text;
+    let output = pass("disruption-budget", &list).text;
     assert!(
-        done.contains("\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n") && !done.contains("---"),
-        "{done}"
+        output.contains("\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n") && !output.contains("---"),
+        "{output}"
     );
-    assert_eq!(pass("disruption-budget", &done).text, done);
+    assert_eq!(pass("disruption-budget", &output).text, output);
 }
 
 #[test]
-fn no_pod_gets_two_budgets() {
+fn no_pod_gets_two_pdbs() {
     let stream = name_servers("ns", 2, "", "{app: mq}") + &name_servers("other", 2, "", "{app: mq, role: x}");
-    let done = pass("disruption-budget", &stream);
-    let why = "left alone StatefulSet ns (mq/templates/ns.yaml): its selector counts Pods of StatefulSet other too";
-    assert!(done.report.contains(why), "{}", done.report);
-    assert!(done.text.contains("kind: PodDisruptionBudget\nmetadata:\n  name: other\n"), "{}", done.text);
-    assert_eq!(done.text.matches("kind: PodDisruptionBudget").count(), 1, "{}", done.text);
+    let output = pass("disruption-budget", &stream);
+    let reason = "left alone StatefulSet ns (mq/templates/ns.yaml): its selector counts Pods of StatefulSet other too";
+    assert!(output.report.contains(reason), "{}", output.report);
+    assert!(output.text.contains("kind: PodDisruptionBudget\nmetadata:\n  name: other\n"), "{}", output.text);
+    assert_eq!(output.text.matches("kind: PodDisruptionBudget").count(), 1, "{}", output.text);
 }

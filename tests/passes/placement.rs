@@ -1,6 +1,6 @@
-//! `placement`.
+//! The `placement` pass.
 
-use crate::run::{Case, Want, check, harden, indented, pass};
+use crate::run::{Case, Expected, check, harden, indented, pass};
 
 /// A StatefulSet of brokers with a broker.conf of these lines.
 fn brokers(name: &str, replicas: u32, labels: &str, conf: &str, spec: &str) -> String {
@@ -71,7 +71,7 @@ spec:{strategy}
 }
 
 const GROUP: &str = "brokerClusterName=c\nbrokerName=g\nenableControllerMode=true";
-const NAME_SERVERS_APART: [&str; 7] = [
+const ANTI_AFFINITY: [&str; 7] = [
     "affinity:",
     "podAntiAffinity:",
     "requiredDuringSchedulingIgnoredDuringExecution:",
@@ -89,8 +89,8 @@ fn rule(topology: &str, selector: &str, more: &str) -> String {
 }
 
 #[test]
-fn members_of_a_group_and_name_servers_are_kept_apart() {
-    let (new, mut group) = (&NAME_SERVERS_APART, NAME_SERVERS_APART);
+fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
+    let (new, mut group) = (&ANTI_AFFINITY, ANTI_AFFINITY);
     group[5] = "app: b";
     let more = &["- labelSelector:", "matchLabels:", "app: b", "topologyKey: kubernetes.io/hostname"];
     check(
@@ -99,12 +99,12 @@ fn members_of_a_group_and_name_servers_are_kept_apart() {
             Case {
                 name: "name servers",
                 stream: name_servers("StatefulSet", 2, ""),
-                want: Want::Changed { new: new.to_vec(), gone: vec![] },
+                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a group by its brokerName",
                 stream: brokers("b", 2, "{app: b}", GROUP, ""),
-                want: Want::Changed { new: group.to_vec(), gone: vec![] },
+                expected: Expected::Changed { added: group.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a rule about other Pods stays",
@@ -115,7 +115,7 @@ fn members_of_a_group_and_name_servers_are_kept_apart() {
                     GROUP,
                     &rule("kubernetes.io/hostname", "{matchLabels: {app: db}}", ""),
                 ),
-                want: Want::Changed { new: more.to_vec(), gone: vec![] },
+                expected: Expected::Changed { added: more.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a rule for another namespace does not count",
@@ -126,40 +126,40 @@ fn members_of_a_group_and_name_servers_are_kept_apart() {
                     GROUP,
                     &rule("kubernetes.io/hostname", "{matchLabels: {app: b}}", "\n            namespaces: [other]"),
                 ),
-                want: Want::Changed { new: more.to_vec(), gone: vec![] },
+                expected: Expected::Changed { added: more.to_vec(), removed: vec![] },
             },
         ],
     );
 }
 
 #[test]
-fn a_deployment_gives_way() {
-    let new = NAME_SERVERS_APART;
+fn a_deployment_also_gets_a_strategy_without_surge() {
+    let new = ANTI_AFFINITY;
     let strategy = ["strategy:", "rollingUpdate:", "maxSurge: 0", "maxUnavailable: 1"];
     check(
         "placement",
         vec![Case {
             name: "no strategy",
             stream: name_servers("Deployment", 3, ""),
-            want: Want::Changed { new: [&new[..], &strategy].concat(), gone: vec![] },
+            expected: Expected::Changed { added: [&new[..], &strategy].concat(), removed: vec![] },
         }],
     );
 }
 
 #[test]
-fn rules_of_the_user_that_are_as_strict_suffice() {
+fn an_existing_rule_that_is_as_strict_suffices() {
     for (topology, selector) in [
         ("kubernetes.io/hostname", "{matchLabels: {app: b}}"),
         ("topology.kubernetes.io/zone", "{matchLabels: {app: b}}"),
         ("kubernetes.io/hostname", "{matchExpressions: [{key: app, operator: In, values: [b, c]}]}"),
     ] {
         let stream = brokers("b", 2, "{app: b}", GROUP, &rule(topology, selector, ""));
-        check("placement", vec![Case { name: "as strict", stream, want: Want::Fine }]);
+        check("placement", vec![Case { name: "as strict", stream, expected: Expected::Unchanged }]);
     }
 }
 
 #[test]
-fn what_is_not_known_to_be_a_group_is_left_alone() {
+fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
     let two = |labels: [&str; 2], names: [&str; 2]| {
         let conf = |name: &str| GROUP.replace("=g", &format!("={name}"));
         brokers("a", 1, labels[0], &conf(names[0]), "") + &brokers("b", 1, labels[1], &conf(names[1]), "")
@@ -168,24 +168,26 @@ fn what_is_not_known_to_be_a_group_is_left_alone() {
         "placement",
         vec![
             Case {
-                name: "one member",
+                name: "one replica",
                 stream: brokers("b", 1, "{app: b}", GROUP, ""),
-                want: Want::Left("there is one member, so there is nothing to keep apart"),
+                expected: Expected::Skipped("there is one member, so there is nothing to keep apart"),
             },
             Case {
                 name: "no brokerName",
                 stream: brokers("b", 2, "{app: b}", "brokerClusterName=c\nlistenPort=10911", ""),
-                want: Want::Left("its Pods do not share one `brokerName`"),
+                expected: Expected::Skipped("its Pods do not share one `brokerName`"),
             },
             Case {
                 name: "another file",
                 stream: brokers("b", 2, "{app: b}", GROUP, "").replace("-c, /etc", "-c, /tmp"),
-                want: Want::Left("the config file with `brokerName` is not known: it is a file of the image"),
+                expected: Expected::Skipped(
+                    "the config file with `brokerName` is not known: it is a file of the image",
+                ),
             },
             Case {
                 name: "a selector that counts another group",
                 stream: two(["{app: x}", "{app: x}"], ["g", "h"]).replace("replicas: 1", "replicas: 2"),
-                want: Want::Left("its selector counts Pods of StatefulSet mq/b too, which are no members"),
+                expected: Expected::Skipped("its selector counts Pods of StatefulSet mq/b too, which are no members"),
             },
             Case {
                 name: "a Deployment whose strategy is the user's",
@@ -194,51 +196,51 @@ fn what_is_not_known_to_be_a_group_is_left_alone() {
                     3,
                     "\n  strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}",
                 ),
-                want: Want::Left("set spec.strategy.rollingUpdate.maxUnavailable to 1"),
+                expected: Expected::Skipped("set spec.strategy.rollingUpdate.maxUnavailable to 1"),
             },
         ],
     );
 }
 
 #[test]
-fn a_group_of_several_stateful_sets_is_kept_apart_from_all_of_them() {
+fn a_group_in_several_stateful_sets_gets_anti_affinity_to_all_of_them() {
     let stream = brokers("a", 1, "{app: a}", GROUP, "") + &brokers("b", 1, "{app: b}", GROUP, "");
-    let done = pass("placement", &stream).text;
-    assert_eq!(done.matches("topologyKey").count(), 4, "{done}");
+    let output = pass("placement", &stream).text;
+    assert_eq!(output.matches("topologyKey").count(), 4, "{output}");
     let shared = brokers("a", 1, "{app: x}", GROUP, "") + &brokers("b", 1, "{app: x}", GROUP, "");
-    let done = pass("placement", &shared).text;
-    assert_eq!(done.matches("topologyKey").count(), 2, "{done}");
+    let output = pass("placement", &shared).text;
+    assert_eq!(output.matches("topologyKey").count(), 2, "{output}");
 }
 
 #[test]
-fn a_raft_group_whose_file_a_script_completes_is_known_by_its_peers() {
+fn a_raft_group_with_a_generated_config_is_recognized_by_its_peers() {
     let conf = "brokerName=g\ndLegerGroup=g\ndLegerPeers=n0-b-0:40911;n1-b-1:40911;n2-b-2:40911";
     let script = "[sh, -c, 'sh /etc/rocketmq/start.sh; exec ./mqbroker -c /tmp/broker.conf']";
     let stream = brokers("b", 3, "{app: b}", conf, "");
     let stream = stream.replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", script);
-    let done = pass("placement", &stream);
-    assert!(done.text.contains("topologyKey"), "{}", done.report);
-    let done = pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
-    assert!(done.report.contains("is not known"), "{}", done.report);
+    let output = pass("placement", &stream);
+    assert!(output.text.contains("topologyKey"), "{}", output.report);
+    let output = pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
+    assert!(output.report.contains("is not known"), "{}", output.report);
 }
 
 #[test]
 fn a_group_in_many_workloads_gets_one_rule_for_all_of_them() {
-    let member = |number: u32, labels: &str| {
+    let replica = |number: u32, labels: &str| {
         let conf = format!("{GROUP}\nbrokerId={number}");
         brokers(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
     };
-    let all = |labels: &str| (0..21).map(|number| member(number, labels)).collect::<String>();
+    let all = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
     let shared = pass("placement", &all("{part: broker, set: b#}"));
     assert_eq!(shared.text.matches("topologyKey").count(), 21, "{}", shared.report);
     assert_eq!(shared.text.matches("part: broker\n").count(), 21, "one label for all: {}", shared.text);
     assert_eq!(pass("placement", &shared.text).text, shared.text);
 
-    let stranger = brokers("x", 1, "{part: broker, set: x}", &GROUP.replace("=g", "=h"), "");
-    for stream in [all("{set: b#}"), all("{part: broker, set: b#}") + &stranger] {
-        let done = pass("placement", &stream);
-        assert!(!done.text.contains("topologyKey"), "{}", done.text);
-        assert!(done.report.contains("its group has members in 21 workloads"), "{}", done.report);
+    let other_group = brokers("x", 1, "{part: broker, set: x}", &GROUP.replace("=g", "=h"), "");
+    for stream in [all("{set: b#}"), all("{part: broker, set: b#}") + &other_group] {
+        let output = pass("placement", &stream);
+        assert!(!output.text.contains("topologyKey"), "{}", output.text);
+        assert!(output.report.contains("its group has members in 21 workloads"), "{}", output.report);
     }
 }
 
@@ -261,26 +263,29 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
              [{{matchExpressions: [{{key: kubernetes.io/hostname, operator: In, values: [{node}]}}]}}]}}}}\n"
         )
     };
-    let member = |name: &str| brokers(name, 1, &format!("{{app: {name}}}"), GROUP, "\n      nodeName: n1");
+    let replica = |name: &str| brokers(name, 1, &format!("{{app: {name}}}"), GROUP, "\n      nodeName: n1");
     let free = brokers("b", 2, "{app: b}", GROUP, "");
     let shared = free.replace(
         "      volumes:\n",
         "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
     );
     let pinned = "pinned to the node `n1`";
-    let left = [
+    let skipped = [
         ("nodeSelector", with("nodeSelector: {kubernetes.io/hostname: n1}"), pinned),
         ("nodeName", with("nodeName: n1"), pinned),
         ("node affinity", nodes("matchExpressions", "kubernetes.io/hostname", "n1"), pinned),
         ("node affinity by field", nodes("matchFields", "metadata.name", "n1"), "leave one Pending"),
         ("local volumes", free.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
-        ("two workloads", member("a") + &member("b"), pinned),
+        ("two workloads", replica("a") + &replica("b"), pinned),
     ];
-    check("placement", left.map(|(name, stream, why)| Case { name, stream, want: Want::Left(why) }).into());
+    check(
+        "placement",
+        skipped.map(|(name, stream, reason)| Case { name, stream, expected: Expected::Skipped(reason) }).into(),
+    );
     let colocated = affinity("podAffinity", "[{topologyKey: kubernetes.io/hostname}]");
-    for (stream, why) in [(shared, "share the PVC `logs`"), (colocated, "Pod affinity")] {
+    for (stream, reason) in [(shared, "share the PVC `logs`"), (colocated, "Pod affinity")] {
         let hardened = harden(&stream);
-        assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(why), "{}", hardened.report);
+        assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
         assert!(pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
     for stream in [with("nodeSelector: {pool: mq}"), free + &volume(0, "n1") + &volume(1, "n2")] {

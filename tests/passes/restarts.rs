@@ -1,25 +1,26 @@
-//! What hardening restarts: never a broker that loses messages by it, and what its user is told of the others.
+//! Restarts caused by hardening: none that can lose messages, and a warning for those that can cause downtime.
 
 use rmq::post_render;
 
 use crate::run::{harden, indented, pass};
 
-/// A workload with a broker that each hardening pass but `ports` has something to say to.
+/// A broker workload that every hardening pass except `ports` would change.
 struct Broker {
     kind: &'static str,
     name: &'static str,
     image: &'static str,
     conf: String,
     replicas: u32,
-    /// Lines of the container.
+    /// Extra YAML lines of the container.
     container: &'static str,
-    /// Lines of the Pod.
+    /// Extra YAML lines of the Pod spec.
     pod: &'static str,
-    /// Lines of the workload.
+    /// Extra YAML lines of the workload spec.
     workload: &'static str,
 }
 
-const ELECTED: &str = "brokerClusterName=c\nbrokerName=a\nenableControllerMode=true\nnoSuchKey=1\nlistenPort=10911";
+const CONTROLLER_MODE: &str =
+    "brokerClusterName=c\nbrokerName=a\nenableControllerMode=true\nnoSuchKey=1\nlistenPort=10911";
 
 impl Default for Broker {
     fn default() -> Self {
@@ -27,7 +28,7 @@ impl Default for Broker {
             kind: "StatefulSet",
             name: "b",
             image: "apache/rocketmq:4.9.7",
-            conf: ELECTED.to_owned(),
+            conf: CONTROLLER_MODE.to_owned(),
             replicas: 3,
             container: "",
             pod: "",
@@ -37,7 +38,7 @@ impl Default for Broker {
 }
 
 impl Broker {
-    /// Returns its config file and itself.
+    /// Returns the ConfigMap and the workload.
     fn stream(&self) -> String {
         let Self { kind, name, image, conf, replicas, container, pod, workload } = self;
         let conf = indented(conf, 4);
@@ -85,10 +86,10 @@ spec:
 
 const STORE: &str = "        - {name: disk, mountPath: /home/rocketmq/store}\n";
 
-/// Returns what stands behind the first `kind: KIND` up to the next document.
+/// Returns the text from the first `kind: KIND` to the end of its document.
 fn document<'a>(stream: &'a str, kind: &str) -> &'a str {
-    let (_, behind) = stream.split_once(&format!("kind: {kind}\n")).unwrap();
-    behind.split("\n---").next().unwrap().trim_end()
+    let (_, rest) = stream.split_once(&format!("kind: {kind}\n")).unwrap();
+    rest.split("\n---").next().unwrap().trim_end()
 }
 
 #[test]
@@ -115,25 +116,25 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
             "/home/rocketmq/store/config lies in no volume",
         ),
     ];
-    for (container, version, why) in cases {
+    for (container, version, reason) in cases {
         let image = if version == "4.9.7" { "apache/rocketmq:4.9.7" } else { "apache/rocketmq:4.9.3" };
         let stream = Broker { image, container, ..Broker::default() }.stream();
-        let done = harden(&stream);
-        assert_eq!(document(&done.text, "StatefulSet"), document(&stream, "StatefulSet"), "{container}");
+        let output = harden(&stream);
+        assert_eq!(document(&output.text, "StatefulSet"), document(&stream, "StatefulSet"), "{container}");
         assert!(
-            done.report.contains(why) && !done.report.contains("restart one after"),
+            output.report.contains(reason) && !output.report.contains("restart one after"),
             "{container}: {}",
-            done.report
+            output.report
         );
-        assert!(done.text.contains("kind: PodDisruptionBudget"), "a budget restarts nothing: {}", done.text);
-        for one in post_render::ALL.iter().filter(|one| one.extent.is_hardening()) {
-            let alone = pass(one.name, &stream).text;
-            assert_eq!(document(&alone, "StatefulSet"), document(&stream, "StatefulSet"), "{}", one.name);
+        assert!(output.text.contains("kind: PodDisruptionBudget"), "a PDB restarts nothing: {}", output.text);
+        for entry in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()) {
+            let alone = pass(entry.name, &stream).text;
+            assert_eq!(document(&alone, "StatefulSet"), document(&stream, "StatefulSet"), "{}", entry.name);
         }
     }
 }
 
-/// Returns a server of controllers with the store in this volume.
+/// Returns a controller workload whose store is on this volume.
 fn controller(script: &str, conf: &str, volume: &str) -> String {
     format!(
         "apiVersion: v1
@@ -162,35 +163,45 @@ spec:
 }
 
 #[test]
-fn a_controller_that_would_forget_the_brokers_is_not_restarted() {
-    let (gone, disk) = ("emptyDir: {}", "persistentVolumeClaim: {claimName: c}");
+fn a_controller_that_would_lose_its_state_is_not_restarted() {
+    let (empty_dir, pvc) = ("emptyDir: {}", "persistentVolumeClaim: {claimName: c}");
     let raft = "controllerType=jRaft\njRaftGroupId=c";
-    let inside = format!("enableControllerInNamesrv=true\n{raft}");
+    let embedded = format!("enableControllerInNamesrv=true\n{raft}");
     let other = format!("{raft}\ncontrollerStorePath=/data");
-    for (script, conf, volume, why) in [
-        ("mqcontroller", raft, gone, "no broker could register again: /home/rocketmq/jRaftController lies in volume"),
-        ("mqcontroller", &other, disk, "no broker could register again: /data lies in no volume"),
-        ("mqnamesrv", &inside, gone, "no broker could register again: /home/rocketmq/jRaftController lies in volume"),
+    for (script, conf, volume, reason) in [
+        (
+            "mqcontroller",
+            raft,
+            empty_dir,
+            "no broker could register again: /home/rocketmq/jRaftController lies in volume",
+        ),
+        ("mqcontroller", &other, pvc, "no broker could register again: /data lies in no volume"),
+        (
+            "mqnamesrv",
+            &embedded,
+            empty_dir,
+            "no broker could register again: /home/rocketmq/jRaftController lies in volume",
+        ),
     ] {
         let stream = controller(script, conf, volume);
-        let done = harden(&stream);
-        assert_eq!(done.text, stream, "{}", done.report);
-        assert!(done.report.contains(why), "{}", done.report);
+        let output = harden(&stream);
+        assert_eq!(output.text, stream, "{}", output.report);
+        assert!(output.report.contains(reason), "{}", output.report);
     }
     for (script, conf, volume) in [
-        ("mqcontroller", raft, disk),
-        ("mqnamesrv", &inside, disk),
-        ("mqnamesrv", &inside.replace("true", "false"), gone),
+        ("mqcontroller", raft, pvc),
+        ("mqnamesrv", &embedded, pvc),
+        ("mqnamesrv", &embedded.replace("true", "false"), empty_dir),
     ] {
-        let done = harden(&controller(script, conf, volume));
-        assert!(done.text.contains("seccompProfile"), "{script} {conf}: {}", done.report);
+        let output = harden(&controller(script, conf, volume));
+        assert!(output.text.contains("seccompProfile"), "{script} {conf}: {}", output.report);
     }
 }
 
 #[test]
-fn a_folder_counts_where_its_version_and_its_user_have_it() {
+fn the_store_path_depends_on_the_version_and_the_user() {
     let moved = |image, more: &str, pod| {
-        let conf = format!("{ELECTED}\nstorePathRootDir=/data/store{more}");
+        let conf = format!("{CONTROLLER_MODE}\nstorePathRootDir=/data/store{more}");
         let container = "        - {name: disk, mountPath: /data}\n";
         harden(&Broker { image, conf, container, pod, ..Broker::default() }.stream()).report
     };
@@ -204,7 +215,7 @@ fn a_folder_counts_where_its_version_and_its_user_have_it() {
 }
 
 #[test]
-fn a_broker_whose_messages_stay_is_hardened() {
+fn a_broker_with_a_persistent_store_is_hardened() {
     let bound = "      nodeSelector: {kubernetes.io/hostname: a}\n";
     for (container, pod) in [
         (STORE, ""),
@@ -212,14 +223,18 @@ fn a_broker_whose_messages_stay_is_hardened() {
         ("        - {name: node, mountPath: /home/rocketmq/store}\n", bound),
         ("        - {name: disk, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n", ""),
     ] {
-        let done = harden(&Broker { container, pod, ..Broker::default() }.stream());
-        assert!(!done.report.contains("can cost its messages"), "{container}: {}", done.report);
-        assert!(done.text.contains("exec java") && done.text.contains("seccompProfile"), "{container}: {}", done.text);
+        let output = harden(&Broker { container, pod, ..Broker::default() }.stream());
+        assert!(!output.report.contains("can cost its messages"), "{container}: {}", output.report);
+        assert!(
+            output.text.contains("exec java") && output.text.contains("seccompProfile"),
+            "{container}: {}",
+            output.text
+        );
     }
 }
 
 #[test]
-fn a_store_that_nothing_names_is_only_looked_for_at_the_usual_places() {
+fn an_unknown_store_is_assumed_to_be_at_a_default_path() {
     for (image, container, is_kept) in [
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /root}\n", true),
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /opt/data}\n", false),
@@ -229,115 +244,119 @@ fn a_store_that_nothing_names_is_only_looked_for_at_the_usual_places() {
     ] {
         let stream = Broker { image, container, ..Broker::default() }.stream();
         for stream in [stream.replace("-c, /etc/mq/broker.conf", "-c, /run/broker.conf"), stream] {
-            let done = pass("security", &stream);
-            assert_eq!(done.text.contains("seccompProfile"), is_kept, "{container}: {}", done.report);
+            let output = pass("security", &stream);
+            assert_eq!(output.text.contains("seccompProfile"), is_kept, "{container}: {}", output.report);
         }
     }
 }
 
 #[test]
-fn a_folder_that_is_named_like_the_pod_is_a_new_one_for_each_pod_of_a_deployment() {
+fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
     let container = "        - {name: share, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n";
-    let done = harden(&Broker { kind: "Deployment", container, ..Broker::default() }.stream());
-    assert!(done.report.contains("is named like the Pod"), "{}", done.report);
-    // What restarts nothing, but makes sense only together with what was left out.
-    assert!(!done.text.contains("maxSurge"), "{}", done.text);
+    let output = harden(&Broker { kind: "Deployment", container, ..Broker::default() }.stream());
+    assert!(output.report.contains("is named like the Pod"), "{}", output.report);
+    // The strategy change restarts nothing, but is useful only with the changes that were skipped.
+    assert!(!output.text.contains("maxSurge"), "{}", output.text);
 }
 
 #[test]
-fn a_config_map_of_such_a_broker_is_left_alone_where_it_would_restart() {
-    let conf = format!("{ELECTED}\nsendMessageThreadPoolNums=16 ");
-    let done = pass("config-keys", &Broker { conf, ..Broker::default() }.stream());
-    let why = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can cost its messages";
-    assert!(done.report.contains(why), "{}", done.report);
-    let done = pass("config-keys", &Broker::default().stream());
-    assert!(!done.text.contains("noSuchKey"), "nothing restarts: {}", done.report);
+fn the_config_map_of_an_unsafe_broker_is_skipped_if_a_change_restarts_it() {
+    let conf = format!("{CONTROLLER_MODE}\nsendMessageThreadPoolNums=16 ");
+    let output = pass("config-keys", &Broker { conf, ..Broker::default() }.stream());
+    let reason = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can cost its messages";
+    assert!(output.report.contains(reason), "{}", output.report);
+    let output = pass("config-keys", &Broker::default().stream());
+    assert!(!output.text.contains("noSuchKey"), "nothing restarts: {}", output.report);
     let watched = Broker::default()
         .stream()
         .replace("  name: b\n", "  name: b\n  annotations: {reloader.stakater.com/auto: 'true'}\n");
-    let done = pass("config-keys", &watched);
-    assert!(done.text.contains("noSuchKey") && done.report.contains(why), "Reloader restarts: {}", done.report);
+    let output = pass("config-keys", &watched);
+    assert!(
+        output.text.contains("noSuchKey") && output.report.contains(reason),
+        "Reloader restarts: {}",
+        output.report
+    );
 }
 
 #[test]
-fn several_workloads_with_one_group_are_warned_of() {
-    let of = |name, conf: &str, container| {
+fn a_group_in_several_workloads_gets_a_warning() {
+    let broker = |name, conf: &str, container| {
         Broker { name, conf: conf.to_owned(), replicas: 1, container, ..Broker::default() }.stream()
     };
     let (master, replica) =
         ("brokerName=a\nbrokerId=0\nlistenPort=10911", "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE");
-    let done = harden(&(of("m", master, STORE) + &of("r", replica, STORE)));
+    let output = harden(&(broker("m", master, STORE) + &broker("r", replica, STORE)));
     let warning =
         "warning[RMQ110] StatefulSet mq/m and StatefulSet mq/r restart at the same time, and hold members of one";
-    let way = "`kubectl -n mq patch statefulset r -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":1000}}}}'`";
-    assert!(done.report.contains(warning) && done.report.contains(way), "{}", done.report);
-    assert!(!done.report.contains("one after another"), "{}", done.report);
-    assert!(done.report.contains("security; Pods restart at the same time"), "{}", done.report);
+    let command = "`kubectl -n mq patch statefulset r -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":1000}}}}'`";
+    assert!(output.report.contains(warning) && output.report.contains(command), "{}", output.report);
+    assert!(!output.report.contains("one after another"), "{}", output.report);
+    assert!(output.report.contains("security; Pods restart at the same time"), "{}", output.report);
 
-    let one_stays = harden(&(of("m", master, STORE) + &of("r", replica, "")));
-    assert!(!one_stays.report.contains("RMQ110"), "{}", one_stays.report);
-    let others = harden(&(of("m", master, STORE) + &of("r", &replica.replace("=a", "=b"), STORE)));
-    assert!(!others.report.contains("RMQ110"), "{}", others.report);
+    let one_skipped = harden(&(broker("m", master, STORE) + &broker("r", replica, "")));
+    assert!(!one_skipped.report.contains("RMQ110"), "{}", one_skipped.report);
+    let two_groups = harden(&(broker("m", master, STORE) + &broker("r", &replica.replace("=a", "=b"), STORE)));
+    assert!(!two_groups.report.contains("RMQ110"), "{}", two_groups.report);
 }
 
 #[test]
-fn brokers_whose_names_only_the_image_knows_may_be_one_group() {
-    let of = |name, variable: &str| {
+fn brokers_whose_names_the_image_derives_may_be_one_group() {
+    let broker = |name, variable: &str| {
         let stream = Broker { name, replicas: 1, container: STORE, ..Broker::default() }.stream();
         let env = format!("env: [{{name: BROKER_NAME, value: {variable}}}, ");
         stream.replace("        command: [sh, mqbroker, -c, /etc/mq/broker.conf]\n", "").replace("env: [", &env)
     };
-    let report = |one, other| harden(&(of("m", one) + &of("r", other))).report;
+    let report = |first, second| harden(&(broker("m", first) + &broker("r", second))).report;
     assert!(report("a", "a").contains("restart at the same time, and hold members"), "{}", report("a", "a"));
     assert!(!report("a", "b").contains("RMQ110"), "{}", report("a", "b"));
     assert!(report("''", "''").contains("restart at the same time, and may hold members"), "{}", report("''", "''"));
 }
 
 #[test]
-fn the_number_of_nodes_that_members_need_is_named() {
-    let of = |replicas, conf: &str| {
+fn the_report_states_the_number_of_nodes_needed() {
+    let run_placement = |replicas, conf: &str| {
         let stream = Broker { replicas, conf: conf.to_owned(), container: STORE, ..Broker::default() }.stream();
         pass("placement", &stream)
     };
-    let six = of(6, ELECTED);
+    let six = run_placement(6, CONTROLLER_MODE);
     assert!(
         six.report.contains("warning[RMQ111] `placement` needs 6 nodes: each Pod of StatefulSet mq/b"),
         "{}",
         six.report
     );
     assert!(six.report.contains("uses up the disruption budget"), "{}", six.report);
-    // Six times the same broker: they stand in for nobody, and need no nodes of their own.
-    let same = of(6, "brokerName=a\nbrokerId=0\nlistenPort=10911");
+    // Six Pods with one `brokerId` are not replicas of each other, so they need no separate nodes.
+    let same = run_placement(6, "brokerName=a\nbrokerId=0\nlistenPort=10911");
     assert!(!same.text.contains("podAntiAffinity") && !same.report.contains("RMQ111"), "{}", same.report);
     assert!(same.report.contains("its Pods read one file with one `brokerId`"), "{}", same.report);
 }
 
 #[test]
-fn the_only_broker_of_a_deployment_stops_before_the_next_one_needs_its_store() {
-    let of = |workload| Broker { kind: "Deployment", replicas: 1, workload, container: STORE, ..Broker::default() };
+fn a_single_broker_deployment_stops_the_old_pod_before_starting_the_new_one() {
+    let broker = |workload| Broker { kind: "Deployment", replicas: 1, workload, container: STORE, ..Broker::default() };
     let strategy = "  strategy:\n    rollingUpdate:\n      maxSurge: 0\n      maxUnavailable: 1\n";
     for workload in ["", "  strategy: {type: RollingUpdate}\n"] {
-        let done = pass("security", &of(workload).stream());
-        assert!(done.text.contains("maxSurge") && done.text.contains("seccompProfile"), "{}", done.text);
-        assert!(done.report.contains("could wait for it for ever (security; nothing restarts)"), "{}", done.report);
-        assert_eq!(pass("security", &done.text).text, done.text);
+        let output = pass("security", &broker(workload).stream());
+        assert!(output.text.contains("maxSurge") && output.text.contains("seccompProfile"), "{}", output.text);
+        assert!(output.report.contains("could wait for it for ever (security; nothing restarts)"), "{}", output.report);
+        assert_eq!(pass("security", &output.text).text, output.text);
     }
     for workload in [strategy, "  strategy: {type: Recreate}\n"] {
-        let stream = of(workload).stream();
-        let done = pass("security", &stream);
-        assert!(done.text.contains("seccompProfile"), "{}", done.report);
-        assert_eq!(done.text.matches("strategy").count(), stream.matches("strategy").count(), "{}", done.text);
+        let stream = broker(workload).stream();
+        let output = pass("security", &stream);
+        assert!(output.text.contains("seccompProfile"), "{}", output.report);
+        assert_eq!(output.text.matches("strategy").count(), stream.matches("strategy").count(), "{}", output.text);
     }
-    let stream = of("  strategy: {rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}\n").stream();
-    let done = pass("security", &stream);
-    assert_eq!(done.text, stream);
-    assert!(done.report.contains("both need one store; set spec.strategy.type to Recreate"), "{}", done.report);
+    let stream = broker("  strategy: {rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}\n").stream();
+    let output = pass("security", &stream);
+    assert_eq!(output.text, stream);
+    assert!(output.report.contains("both need one store; set spec.strategy.type to Recreate"), "{}", output.report);
 }
 
 #[test]
-fn a_deployment_that_stops_everything_first_does_not_restart_pod_by_pod() {
+fn a_recreate_deployment_is_reported_as_restarting_all_pods_at_once() {
     let workload = "  strategy: {type: Recreate}\n";
     let broker = Broker { kind: "Deployment", workload, container: STORE, ..Broker::default() };
-    let done = pass("security", &broker.stream());
-    assert!(done.report.contains("security; Pods restart at the same time"), "{}", done.report);
+    let output = pass("security", &broker.stream());
+    assert!(output.report.contains("security; Pods restart at the same time"), "{}", output.report);
 }

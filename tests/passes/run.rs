@@ -1,4 +1,4 @@
-//! Runs passes over a stream as every edge does.
+//! Runs passes on a stream through the library API, as the front ends do.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
@@ -9,114 +9,108 @@ use rmq::output::report::{self, Tongue};
 use rmq::pipeline;
 use rmq::post_render::Config;
 use rmq::yaml::{self, Duplicates, edit};
+use support::chinese::{is_chinese, is_translated};
 
-use crate::known::{is_chinese, is_known};
-
-/// A stream after its passes.
-pub(crate) struct Done {
-    /// The stream.
+/// The output of `post-render`.
+pub(crate) struct Output {
     pub(crate) text: String,
-    /// The report.
     pub(crate) report: String,
 }
 
 /// Runs every pass.
-pub(crate) fn harden(stream: &str) -> Done {
+pub(crate) fn harden(stream: &str) -> Output {
     run(stream, &Config { harden: true, ..Config::default() })
 }
 
 /// Runs one pass.
-pub(crate) fn pass(name: &str, stream: &str) -> Done {
+pub(crate) fn pass(name: &str, stream: &str) -> Output {
     run(stream, &Config { passes: vec![name.to_owned()], ..Config::default() })
 }
 
 /// Runs the passes of a configuration.
-pub(crate) fn run(stream: &str, config: &Config) -> Done {
+pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let mut sources = Sources::new();
     let source = sources.add("in.yaml", stream);
     let release = RequestedRelease { namespace: Some("prod".to_owned()), ..RequestedRelease::default() };
-    let done = pipeline::post_render(&sources, source, config, &release);
+    let result = pipeline::post_render(&sources, source, config, &release);
     let text = |english: &str| {
-        assert!(is_known(english), "add it to program.txt: {english}");
+        assert!(is_translated(english), "add it to program.txt: {english}");
         None
     };
     let sentence = |sentence: &Sentence| {
         assert!(said_in_chinese(sentence).is_some_and(|text| is_chinese(&text)), "add it to program.txt: {sentence}");
         Some(sentence.to_string())
     };
-    let report = report::text_in(&sources, &done, Tongue { text, sentence });
-    let Report { value: Some(done), .. } = done else { panic!("{report}") };
-    let text: String = done.texts(stream).collect();
-    // What a cluster is expanded to is a result of its own, and no edit.
-    if done.expanded.is_empty() {
-        assert_eq!(edit::apply(stream, &done.edits), text, "the edits make the output");
+    let report = report::text_in(&sources, &result, Tongue { text, sentence });
+    let Report { value: Some(result), .. } = result else { panic!("{report}") };
+    let text: String = result.texts(stream).collect();
+    // The expansion of a cluster is not among the edits.
+    if result.expanded.is_empty() {
+        assert_eq!(edit::apply(stream, &result.edits), text, "the edits must produce the output");
     }
-    Done { text, report }
+    Output { text, report }
 }
 
-/// Asserts that every object of a stream fits its Kubernetes type, and that its YAML has no duplicate keys.
-pub(crate) fn assert_typed(name: &str, stream: &str) {
+/// Asserts that every object of a stream matches its Kubernetes schema.
+pub(crate) fn assert_matches_schema(name: &str, stream: &str) {
     let source = Sources::new().add("out.yaml", stream);
     for chunk in yaml::split(stream).unwrap() {
         let node = yaml::parse(source, stream, chunk.content, Duplicates::LastWins).unwrap();
-        let found = schema::check(&node);
-        assert!(found.is_empty(), "{name}: {found:#?}\n{}", stream.get(chunk.content.range()).unwrap());
+        let errors = schema::check(&node);
+        assert!(errors.is_empty(), "{name}: {errors:#?}\n{}", stream.get(chunk.content.range()).unwrap());
     }
 }
 
-/// Returns a text with so many blanks before every line.
-pub(crate) fn indented(text: &str, blanks: usize) -> String {
-    let lines: Vec<String> = text.lines().map(|line| " ".repeat(blanks) + line).collect();
+/// Returns the text with every line indented by this many spaces.
+pub(crate) fn indented(text: &str, spaces: usize) -> String {
+    let lines: Vec<String> = text.lines().map(|line| " ".repeat(spaces) + line).collect();
     lines.join("\n") + "\n"
 }
 
-/// A line of a table: what a workload looks like, and what the pass does with it.
+/// A test case: an input stream, and the expected effect of the pass.
 pub(crate) struct Case {
-    /// What it shows.
     pub(crate) name: &'static str,
-    /// The stream.
     pub(crate) stream: String,
-    /// What the pass does.
-    pub(crate) want: Want,
+    pub(crate) expected: Expected,
 }
 
-/// What a pass does with a stream.
-pub(crate) enum Want {
-    /// The new text holds these lines, and nothing of the old text is gone but for `gone`.
-    Changed { new: Vec<&'static str>, gone: Vec<&'static str> },
-    /// Nothing changes, and nothing is said.
-    Fine,
-    /// Nothing changes, and the report says why.
-    Left(&'static str),
+/// The expected effect of a pass on a stream.
+pub(crate) enum Expected {
+    /// Exactly these lines are added and removed, ignoring indentation.
+    Changed { added: Vec<&'static str>, removed: Vec<&'static str> },
+    /// Nothing changes, and the report lists nothing as skipped.
+    Unchanged,
+    /// Nothing changes, and the report contains this reason.
+    Skipped(&'static str),
 }
 
-/// Runs one pass over each stream of a table, twice.
+/// Runs one pass on each case, checks the effect, and checks that a second run changes nothing.
 pub(crate) fn check(pass_name: &str, cases: Vec<Case>) {
-    for Case { name, stream, want } in cases {
-        let done = pass(pass_name, &stream);
+    for Case { name, stream, expected } in cases {
+        let output = pass(pass_name, &stream);
         let lines = |text: &str| text.lines().map(|line| line.trim_start().to_owned()).collect::<Vec<_>>();
-        match want {
-            Want::Changed { new, gone } => {
+        match expected {
+            Expected::Changed { added, removed } => {
                 assert_eq!(
-                    difference(&lines(&stream), &lines(&done.text)),
-                    (owned(&gone), owned(&new)),
+                    difference(&lines(&stream), &lines(&output.text)),
+                    (owned(&removed), owned(&added)),
                     "{name}\n{}",
-                    done.text
+                    output.text
                 );
-                assert!(done.report.contains(&format!("{pass_name};")), "{name}: {}", done.report);
+                assert!(output.report.contains(&format!("{pass_name};")), "{name}: {}", output.report);
             }
-            Want::Fine => {
-                assert_eq!(done.text, stream, "{name}");
-                assert!(!done.report.contains("left alone"), "{name}: {}", done.report);
+            Expected::Unchanged => {
+                assert_eq!(output.text, stream, "{name}");
+                assert!(!output.report.contains("left alone"), "{name}: {}", output.report);
             }
-            Want::Left(why) => {
-                assert_eq!(done.text, stream, "{name}");
-                assert!(done.report.contains(why), "{name}: {}", done.report);
+            Expected::Skipped(reason) => {
+                assert_eq!(output.text, stream, "{name}");
+                assert!(output.report.contains(reason), "{name}: {}", output.report);
             }
         }
-        assert_typed(name, &done.text);
-        let again = pass(pass_name, &done.text);
-        assert_eq!(again.text, done.text, "{name}: twice");
+        assert_matches_schema(name, &output.text);
+        let again = pass(pass_name, &output.text);
+        assert_eq!(again.text, output.text, "{name}: not idempotent");
     }
 }
 
@@ -124,14 +118,14 @@ fn owned(lines: &[&str]) -> Vec<String> {
     lines.iter().map(|line| (*line).to_owned()).collect()
 }
 
-/// Returns the lines that only the first and only the second text has, in order.
+/// Returns the lines that only `old` has and the lines that only `new` has, in order.
 fn difference(old: &[String], new: &[String]) -> (Vec<String>, Vec<String>) {
-    let only = |these: &[String], those: &[String]| {
-        let mut rest = those.to_vec();
+    let only = |left: &[String], right: &[String]| {
+        let mut rest = right.to_vec();
         let mut only = Vec::new();
-        for line in these {
+        for line in left {
             match rest.iter().position(|other| other == line) {
-                Some(place) => drop(rest.remove(place)),
+                Some(index) => drop(rest.remove(index)),
                 None => only.push(line.clone()),
             }
         }

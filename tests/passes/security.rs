@@ -1,6 +1,6 @@
-//! `security`.
+//! The `security` pass.
 
-use crate::run::{Case, Want, check, pass};
+use crate::run::{Case, Expected, check, pass};
 
 /// A StatefulSet of brokers with these lines in its container and in its Pod.
 fn brokers(image: &str, container: &str, pod: &str) -> String {
@@ -25,8 +25,8 @@ spec:
 const IMAGE: &str = "apache/rocketmq:4.9.7";
 const SAFE: &str = "        securityContext: {runAsUser: 3000, runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, \
                     readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}\n";
-const CLAIM: &str = "  volumeClaimTemplates:\n  - metadata: {name: store}\n    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n";
-const RIGHTS: [&str; 9] = [
+const PVC_TEMPLATE: &str = "  volumeClaimTemplates:\n  - metadata: {name: store}\n    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n";
+const SECURITY_CONTEXT: [&str; 9] = [
     "securityContext:",
     "seccompProfile:",
     "type: RuntimeDefault",
@@ -38,8 +38,8 @@ const RIGHTS: [&str; 9] = [
     "drop:",
 ];
 
-fn changed(new: &[&[&'static str]]) -> Want {
-    Want::Changed { new: new.concat(), gone: vec![] }
+fn changed(new: &[&[&'static str]]) -> Expected {
+    Expected::Changed { added: new.concat(), removed: vec![] }
 }
 
 #[test]
@@ -50,23 +50,23 @@ fn servers_of_the_official_image_run_as_its_user() {
         "security",
         vec![
             Case {
-                name: "nothing said",
+                name: "no securityContext",
                 stream: brokers(IMAGE, "", "").replace("mqbroker", "mqnamesrv"),
-                want: changed(&[&RIGHTS, &["- ALL"]]),
+                expected: changed(&[&SECURITY_CONTEXT, &["- ALL"]]),
             },
             Case {
-                name: "a claim",
-                stream: brokers(IMAGE, mounted, CLAIM),
-                want: changed(&[
-                    &RIGHTS,
+                name: "a PVC",
+                stream: brokers(IMAGE, mounted, PVC_TEMPLATE),
+                expected: changed(&[
+                    &SECURITY_CONTEXT,
                     &["- ALL", "securityContext:", "fsGroup: 3000", "fsGroupChangePolicy: OnRootMismatch"],
                 ]),
             },
             Case {
-                name: "every place to write to is mounted",
-                stream: brokers(IMAGE, home, CLAIM),
-                want: changed(&[
-                    &RIGHTS,
+                name: "every written path is mounted",
+                stream: brokers(IMAGE, home, PVC_TEMPLATE),
+                expected: changed(&[
+                    &SECURITY_CONTEXT,
                     &[
                         "- ALL",
                         "readOnlyRootFilesystem: true",
@@ -84,22 +84,22 @@ fn servers_of_the_official_image_run_as_its_user() {
                     "",
                 )
                 .replace("mqbroker", "mqnamesrv"),
-                want: Want::Changed {
-                    new: vec![
+                expected: Expected::Changed {
+                    added: vec![
                         "securityContext: {runAsUser: 1000, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}, \"allowPrivilegeEscalation\": false, \"capabilities\": {\"drop\": [\"ALL\"]}}",
                     ],
-                    gone: vec![
+                    removed: vec![
                         "securityContext: {runAsUser: 1000, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}",
                     ],
                 },
             },
         ],
     );
-    check("security", vec![Case { name: "safe", stream: brokers(IMAGE, SAFE, ""), want: Want::Fine }]);
+    check("security", vec![Case { name: "safe", stream: brokers(IMAGE, SAFE, ""), expected: Expected::Unchanged }]);
 }
 
 #[test]
-fn what_others_wrote_or_need_is_left_alone() {
+fn root_privileged_and_unknown_users_are_skipped() {
     let seccomp = "seccompProfile: {type: Unconfined}";
     let root = format!(
         "        securityContext: {{runAsUser: 0, {seccomp}}}\n        volumeMounts: [{{name: store, mountPath: /data/store}}]\n"
@@ -114,34 +114,40 @@ fn what_others_wrote_or_need_is_left_alone() {
         vec![
             Case {
                 name: "root",
-                stream: brokers(IMAGE, &root, CLAIM),
-                want: Want::Left("it runs as root, and what root wrote another user cannot open: /data/store"),
+                stream: brokers(IMAGE, &root, PVC_TEMPLATE),
+                expected: Expected::Skipped(
+                    "it runs as root, and what root wrote another user cannot open: /data/store",
+                ),
             },
             Case {
                 name: "root of the Pod",
-                stream: brokers(IMAGE, &pod_root, CLAIM),
-                want: Want::Left("it runs as root"),
+                stream: brokers(IMAGE, &pod_root, PVC_TEMPLATE),
+                expected: Expected::Skipped("it runs as root"),
             },
-            Case { name: "privileged", stream: brokers(IMAGE, &privileged, ""), want: Want::Left("it is privileged") },
+            Case {
+                name: "privileged",
+                stream: brokers(IMAGE, &privileged, ""),
+                expected: Expected::Skipped("it is privileged"),
+            },
             Case {
                 name: "another image",
                 stream: brokers("corp/rocketmq:4.9.7", &unknown, ""),
-                want: Want::Left("the user of `corp/rocketmq:4.9.7` is not known"),
+                expected: Expected::Skipped("the user of `corp/rocketmq:4.9.7` is not known"),
             },
         ],
     );
     let adds = "        securityContext: {capabilities: {add: [SYS_NICE]}}\n";
-    let done = pass("security", &brokers(IMAGE, adds, "").replace("mqbroker", "mqnamesrv"));
+    let output = pass("security", &brokers(IMAGE, adds, "").replace("mqbroker", "mqnamesrv"));
     assert!(
-        done.report.contains("keeps its capabilities: it asks for some") && !done.text.contains("drop"),
+        output.report.contains("keeps its capabilities: it asks for some") && !output.text.contains("drop"),
         "{}",
-        done.text
+        output.text
     );
 }
 
 #[test]
-fn the_root_file_system_stays_writable_unless_all_places_are_known() {
-    for (container, why) in [
+fn the_root_file_system_stays_writable_unless_all_written_paths_are_mounted() {
+    for (container, reason) in [
         ("", "nothing is mounted at /tmp"),
         (
             "        volumeMounts: [{name: tmp, mountPath: /tmp}]\n      volumes: [{name: tmp, emptyDir: {}}]\n",
@@ -153,17 +159,17 @@ fn the_root_file_system_stays_writable_unless_all_places_are_known() {
         ),
         ("        env: [{name: JAVA_OPT_EXT, value: -Duser.home=/opt}]\n", "where it writes its logs is not known"),
     ] {
-        let done = pass("security", &brokers(IMAGE, container, ""));
-        assert!(done.report.contains(why) && !done.text.contains("readOnlyRoot"), "{why}: {}", done.report);
+        let output = pass("security", &brokers(IMAGE, container, ""));
+        assert!(output.report.contains(reason) && !output.text.contains("readOnlyRoot"), "{reason}: {}", output.report);
     }
     let elsewhere = brokers(IMAGE, "", "").replace("mqbroker]", "mqbroker, -c, /x.conf]");
     assert!(pass("security", &elsewhere).report.contains("what it writes is not known: it is a file of the image"));
 }
 
 #[test]
-fn a_claim_that_another_container_uses_keeps_its_group() {
-    let beside = "        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]\n      - name: backup\n        image: backup\n        volumeMounts: [{name: store, mountPath: /store}]\n";
-    let done = pass("security", &brokers(IMAGE, beside, CLAIM));
-    assert!(done.report.contains("fsGroup stays open: another container uses the same claim"), "{}", done.report);
-    assert!(!done.text.contains("fsGroup"), "{}", done.text);
+fn a_pvc_shared_with_a_sidecar_gets_no_fs_group() {
+    let sidecar = "        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]\n      - name: backup\n        image: backup\n        volumeMounts: [{name: store, mountPath: /store}]\n";
+    let output = pass("security", &brokers(IMAGE, sidecar, PVC_TEMPLATE));
+    assert!(output.report.contains("fsGroup stays open: another container uses the same claim"), "{}", output.report);
+    assert!(!output.text.contains("fsGroup"), "{}", output.text);
 }

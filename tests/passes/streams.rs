@@ -1,21 +1,22 @@
-//! Whole streams of charts that are not ours: `NAME.yaml` in, `NAME.hardened.yaml` and `NAME.report.txt` out.
+//! Golden tests on third-party charts: `NAME.yaml` gives `NAME.hardened.yaml` and `NAME.report.txt`.
 //!
-//! `RMQ_BLESS=1` writes what comes out, and then fails once.
+//! `RMQ_BLESS=1` updates the output files and fails once.
 
 use std::path::{Path, PathBuf};
 
 use rmq::post_render::Config;
 use rmq::{post_render, yaml};
 
-use crate::run::{assert_typed, harden, indented, pass, run};
+use crate::run::{assert_matches_schema, harden, indented, pass, run};
 
-fn folder() -> PathBuf {
+fn streams_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/streams")
 }
 
 /// Returns the streams by name.
 fn streams() -> Vec<(String, String)> {
-    let mut paths: Vec<PathBuf> = std::fs::read_dir(folder()).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let mut paths: Vec<PathBuf> =
+        std::fs::read_dir(streams_dir()).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     let name = |path: &PathBuf| path.file_name().unwrap().to_str().unwrap().strip_suffix(".yaml").map(str::to_owned);
     let named = paths.iter().filter_map(|path| Some((name(path)?, std::fs::read_to_string(path).unwrap())));
@@ -25,13 +26,13 @@ fn streams() -> Vec<(String, String)> {
 }
 
 #[test]
-fn streams_become_what_the_golden_files_hold() {
+fn hardened_streams_match_the_golden_files() {
     let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut changed = Vec::new();
     for (name, stream) in streams() {
-        let done = harden(&stream);
-        for (ending, text) in [("hardened.yaml", &done.text), ("report.txt", &done.report)] {
-            let path = folder().join(format!("{name}.{ending}"));
+        let output = harden(&stream);
+        for (extension, text) in [("hardened.yaml", &output.text), ("report.txt", &output.report)] {
+            let path = streams_dir().join(format!("{name}.{extension}"));
             if std::fs::read_to_string(&path).ok().as_ref() != Some(text) {
                 changed.push(path.display().to_string());
                 if is_blessing {
@@ -40,62 +41,62 @@ fn streams_become_what_the_golden_files_hold() {
             }
         }
     }
-    assert!(changed.is_empty(), "RMQ_BLESS=1 writes\n{}", changed.join("\n"));
+    assert!(changed.is_empty(), "RMQ_BLESS=1 updates\n{}", changed.join("\n"));
 }
 
 #[test]
-fn hardening_twice_is_hardening_once_and_what_comes_out_is_valid() {
+fn hardening_is_idempotent_and_its_output_is_valid() {
     for (name, stream) in streams() {
         let once = harden(&stream).text;
-        assert_typed(&name, &once);
+        assert_matches_schema(&name, &once);
         assert_eq!(harden(&once).text, once, "{name}");
     }
 }
 
 #[test]
-fn each_pass_alone_is_the_same_twice() {
+fn each_pass_is_idempotent() {
     for (name, stream) in streams() {
-        for one in post_render::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
-            let once = pass(one.name, &stream).text;
-            assert_eq!(pass(one.name, &once).text, once, "{name}: {}", one.name);
+        for entry in post_render::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
+            let once = pass(entry.name, &stream).text;
+            assert_eq!(pass(entry.name, &once).text, once, "{name}: {}", entry.name);
         }
     }
 }
 
 #[test]
-fn what_rmq_renders_is_hard_enough() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
-    for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+fn rendered_manifests_need_no_hardening() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
+    for path in std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()) {
         let values = indented(&std::fs::read_to_string(&path).unwrap(), 2);
         let spec = if values.trim().is_empty() { "spec: {}\n".to_owned() } else { format!("spec:\n{values}") };
         let head = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq, namespace: prod}\n";
         let cluster = head.to_owned() + &spec;
         let rendered = run(&cluster, &Config::default()).text;
-        assert_typed(&path.display().to_string(), &rendered);
+        assert_matches_schema(&path.display().to_string(), &rendered);
         assert!(rendered.contains("kind: StatefulSet\n"), "{rendered}");
         assert_eq!(harden(&cluster).text, rendered, "{}: in the stream", path.display());
         assert_eq!(harden(&rendered).text, rendered, "{}: rendered before", path.display());
-        // Nor does it take a mark of ours: the passes find nothing to do.
-        let unmarked: String =
+        // The result does not depend on rmq's label: without it, the passes still find nothing to change.
+        let unlabelled: String =
             rendered.split_inclusive('\n').filter(|line| !line.contains("managed-by: rmq")).collect();
-        assert!(unmarked.len() < rendered.len());
-        assert_eq!(harden(&unmarked).text, unmarked, "{}: without our label", path.display());
+        assert!(unlabelled.len() < rendered.len());
+        assert_eq!(harden(&unlabelled).text, unlabelled, "{}: without our label", path.display());
     }
 }
 
 #[test]
-fn documents_of_others_keep_their_bytes() {
+fn unrelated_documents_keep_their_bytes() {
     for (name, stream) in streams() {
-        let done = harden(&stream).text;
+        let output = harden(&stream).text;
         let chunks = yaml::split(&stream).unwrap();
-        let foreign: Vec<&str> = chunks
+        let unrelated: Vec<&str> = chunks
             .iter()
             .map(|chunk| stream.get(chunk.whole.range()).unwrap())
             .filter(|document| document.contains("foreign"))
             .collect();
-        assert!(!foreign.is_empty(), "{name} has no foreign document");
-        for document in foreign {
-            assert!(done.contains(document), "{name}: {document}");
+        assert!(!unrelated.is_empty(), "{name} has no foreign document");
+        for document in unrelated {
+            assert!(output.contains(document), "{name}: {document}");
         }
     }
 }

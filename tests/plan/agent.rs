@@ -4,7 +4,7 @@ use rmq::analysis::plan::{Assessment, Severity};
 
 use super::{assess, edited, read, render, text, worst};
 
-const ALL_USERS: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+const ALL_AGENT_USERS: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 
 fn assert_only_restarts(assessment: &Assessment) {
     let printed = text(assessment);
@@ -75,19 +75,19 @@ fn only_the_released_join_script_is_equivalent_to_the_agent() {
             ("mountPath: /opt/rmq-agent", "mountPath: /unused"),
         ];
         let assessment = assess(&edited(&without_jar(&new), &edits), &new);
-        assessment.not_assessed.iter().any(|remark| format!("{remark:?}").contains("initContainers[join].args[0]"))
+        assessment.not_assessed.iter().any(|change| format!("{change:?}").contains("initContainers[join].args[0]"))
     };
     assert!(!lists_the_script(&read("tests/data/plan/released-join.txt")));
     assert!(lists_the_script("check-something-else"));
 }
 
 #[test]
-fn another_build_only_restarts() {
-    for values in [ALL_USERS, "mode: standalone\nproxy: {enabled: true}\n"] {
+fn another_agent_build_only_restarts() {
+    for values in [ALL_AGENT_USERS, "mode: standalone\nproxy: {enabled: true}\n"] {
         let old = render(&format!("{values}groups: [{{name: billing}}]\n"));
         let assessment = assess(&old, &with_other_build(&old));
         assert_only_restarts(&assessment);
-        assert!(assessment.harmless.iter().any(|remark| remark.object.starts_with("Job rocketmq-topics-1")));
+        assert!(assessment.harmless.iter().any(|change| change.object.starts_with("Job rocketmq-topics-1")));
     }
 }
 

@@ -28,7 +28,7 @@ fn objects_from_a_real_api_server_equal_their_manifests() {
 #[test]
 fn objects_that_an_apply_does_not_touch_are_no_change() {
     let other = live("", "").replace("rocketmq-", "orders-").replace("instance: rocketmq", "instance: orders");
-    let claim = object("PersistentVolumeClaim", "store-rocketmq-broker-0", "spec: {volumeName: pvc-1}");
+    let pvc = object("PersistentVolumeClaim", "store-rocketmq-broker-0", "spec: {volumeName: pvc-1}");
     let by_helm = live("", "")
         .replace("managed-by: rmq", "managed-by: Helm")
         .replace("namespace: default", "namespace: mq")
@@ -40,7 +40,7 @@ fn objects_that_an_apply_does_not_touch_are_no_change() {
             "        kubectl.kubernetes.io/restartedAt: now\n        rmq.dev/config-checksum",
         )],
     );
-    for old in [live("", "") + &claim, other + &live("", ""), restarted] {
+    for old in [live("", "") + &pvc, other + &live("", ""), restarted] {
         assert_eq!(text(&assess(&old, "")), "Nothing changes.\n");
     }
     // The checksums depend on the namespace, so only the names are compared here.

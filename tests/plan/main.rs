@@ -1,13 +1,11 @@
-//! What `rmq plan` says about changes of values, of third-party manifests and of live objects.
+//! `rmq plan` on changes of values, of third-party manifests and of live objects.
 
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
 mod agent;
 mod live;
 mod manifests;
-#[path = "../normalized/mod.rs"]
-mod normalized;
 mod output;
 mod sweep;
 mod values;
@@ -65,7 +63,7 @@ fn read(path: &str) -> String {
 
 /// Compares a text with a golden file, or updates the file if `RMQ_BLESS` is set.
 fn assert_golden(path: &str, actual: &str) {
-    let actual = normalized::normalized(actual);
+    let actual = support::normalize_agent(actual);
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(format!("{}/{path}", env!("CARGO_MANIFEST_DIR")), &actual).unwrap();
     }

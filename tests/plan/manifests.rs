@@ -16,7 +16,7 @@ fn after(before: &str, edits: &[(&str, &str)]) -> Assessment {
 }
 
 #[test]
-fn messages_are_lost_when_their_folder_is_another_one() {
+fn messages_are_lost_when_the_store_moves_to_another_directory() {
     const CLAIM: &str = "persistentVolumeClaim: {claimName: one}";
     const ROOT: &str = "storePathRootDir=/data/store";
     let on = |source: &str| BY_HAND.replace(CLAIM, source);
@@ -43,7 +43,7 @@ fn messages_are_lost_when_their_folder_is_another_one() {
             false,
         ),
         (BY_HAND, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
-        // With a blank behind it, Java reads `true` as false.
+        // With a trailing space, Java parses `true ` as false.
         (BY_HAND, &[(ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
         (&node, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
         (&share, &[("path: /mq", "path: /mq, readOnly: false")], false),
@@ -83,7 +83,7 @@ fn check(before: &str, cases: &[Case]) {
 const END: &str = "# end";
 
 #[test]
-fn a_change_that_no_table_knows_is_not_assessed() {
+fn an_unknown_change_is_not_assessed() {
     use Severity::Restart;
     check(
         CHART,
@@ -139,7 +139,7 @@ fn unrelated_objects_are_only_counted() {
 }
 
 #[test]
-fn another_spelling_is_no_change() {
+fn an_equivalent_spelling_is_not_a_change() {
     check(
         CHART,
         &[

@@ -12,9 +12,9 @@ use crate::{assert_golden, read, render, try_render};
 
 const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 
-/// Returns `None` for a mutation with an effect beyond a restart, or one that is not assessed. Otherwise returns the claim.
-fn claim(result: &Assessment) -> Option<String> {
-    let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|remark| remark.reason.as_deref()).collect();
+/// Returns why `plan` calls a mutation harmless, or `None` if it is not assessed or causes more than a restart.
+fn harmless_verdict(result: &Assessment) -> Option<String> {
+    let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
     let reasons = reasons.into_iter().collect::<Vec<_>>().join("; ");
     match (result.plan.effects.is_empty(), result.restarts.is_empty()) {
         _ if !result.not_assessed.is_empty() => None,
@@ -36,7 +36,7 @@ fn claim(result: &Assessment) -> Option<String> {
     }
 }
 
-/// Compares manifests with each of their named mutants, and returns one line per claim.
+/// Compares manifests with each named mutation of them, and returns one line per harmless mutation.
 fn compare(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add("old.yaml", old);
@@ -44,14 +44,14 @@ fn compare(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<St
     let line = |(name, new): (String, String)| {
         let mut sources = Sources::new();
         let file = sources.add("new.yaml", new);
-        let claim = claim(&plan::assess(&old, &Side::read(&sources, &[file]).unwrap()))?;
-        Some(format!("{name} | {claim}\n"))
+        let verdict = harmless_verdict(&plan::assess(&old, &Side::read(&sources, &[file]).unwrap()))?;
+        Some(format!("{name} | {verdict}\n"))
     };
     mutants.filter_map(line).collect()
 }
 
 /// Runs the cases on all cores.
-fn claims<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sync) -> BTreeSet<String> {
+fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sync) -> BTreeSet<String> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let lines: BTreeSet<String> = std::thread::scope(|scope| {
         let chunks: Vec<_> =
@@ -68,12 +68,12 @@ fn claims<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sync) -> BTr
 
 /// Expands the first `{a,b}` of a path, and then the others.
 fn expand(path: &str) -> Vec<String> {
-    let Some((before, (words, after))) =
+    let Some((before, (choices, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     else {
         return vec![path.replace("[]", "[0]").replace(".N.", ".0.")];
     };
-    words.split(',').flat_map(|word| expand(&format!("{before}{word}{after}"))).collect()
+    choices.split(',').flat_map(|choice| expand(&format!("{before}{choice}{after}"))).collect()
 }
 
 /// tests/rules/flips.txt has another value for every field, and tests/rules/flips.rs keeps it complete.
@@ -84,21 +84,22 @@ fn every_field_of_the_values_gets_a_verdict() {
     for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (paths, rest) = line.split_once(' ').unwrap();
         let (base, value) = rest.trim_start().split_once(' ').unwrap();
-        let own = format!("tests/rules/bases/{base}.yaml");
-        let base = read(&if std::path::Path::new(&own).is_file() { own } else { format!("examples/{base}.yaml") });
+        let base_path = format!("tests/rules/bases/{base}.yaml");
+        let base =
+            read(&if std::path::Path::new(&base_path).is_file() { base_path } else { format!("examples/{base}.yaml") });
         cases.extend(expand(paths).into_iter().map(|path| (base.clone(), format!("{path}={}", value.trim_start()))));
     }
     assert!(cases.len() > 250, "{}", cases.len());
     cases.sort();
-    let lines = claims(&cases, |cases| {
-        let of_base = |cases: &[(String, String)]| {
+    let lines = collect_verdicts(&cases, |cases| {
+        let compare_with_base = |cases: &[(String, String)]| {
             let Some(old) = try_render(&cases[0].0, None) else { return Vec::new() };
             let mutants = cases
                 .iter()
                 .filter_map(|(base, set)| Some((set.clone(), try_render(base, Some(set)).filter(|new| *new != old)?)));
             compare(&old, mutants)
         };
-        cases.chunk_by(|one, other| one.0 == other.0).flat_map(of_base).collect()
+        cases.chunk_by(|left, right| left.0 == right.0).flat_map(compare_with_base).collect()
     });
     assert_golden("tests/data/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
 }
@@ -136,7 +137,7 @@ fn mutate(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
 fn every_leaf_of_the_manifests_gets_a_verdict() {
     let mut lines = BTreeSet::new();
     for example in EXAMPLES {
-        let manifests = super::normalized::normalized(&render(&read(&format!("examples/{example}.yaml"))));
+        let manifests = support::normalize_agent(&render(&read(&format!("examples/{example}.yaml"))));
         let objects: Vec<Value> = manifests.split("\n---\n").map(|text| serde_yaml::from_str(text).unwrap()).collect();
         let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
         let mut cases = Vec::new();
@@ -154,7 +155,7 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
             let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
             (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
         };
-        lines.extend(claims(&cases, |cases| compare(&old, cases.iter().map(mutant))));
+        lines.extend(collect_verdicts(&cases, |cases| compare(&old, cases.iter().map(mutant))));
     }
     assert_golden("tests/data/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
 }

@@ -11,21 +11,21 @@ use crate::{assert_golden, assess, edited, read, render, text, try_assess, worst
 const CHANGES: &str = "tests/data/plan/changes.txt";
 
 #[test]
-fn changes_do_what_the_file_says() {
+fn changes_match_the_case_file() {
     let file = read(CHANGES);
     let mut cases = file.split("\n== ");
     let mut written = cases.next().unwrap().to_owned();
     for case in cases {
         let mut lines = case.lines();
-        let about = lines.next().unwrap();
-        let [old, new] = ["- ", "+ "].map(|mark| lines.next().and_then(|line| line.strip_prefix(mark)).unwrap());
-        let result = try_assess(old, new).unwrap_or_else(|error| panic!("{about}: {error}"));
+        let title = lines.next().unwrap();
+        let [old, new] = ["- ", "+ "].map(|prefix| lines.next().and_then(|line| line.strip_prefix(prefix)).unwrap());
+        let result = try_assess(old, new).unwrap_or_else(|error| panic!("{title}: {error}"));
         let chinese = output::assessment::text(&result, Language::Chinese);
         for effect in &result.plan.effects {
-            assert!(!chinese.contains(effect.message.as_str()), "{about}: {chinese}");
-            assert!(effect.commands.is_empty() && !text(&result).contains("kubectl delete"), "{about}");
+            assert!(!chinese.contains(effect.message.as_str()), "{title}: {chinese}");
+            assert!(effect.commands.is_empty() && !text(&result).contains("kubectl delete"), "{title}");
         }
-        write!(written, "\n== {about}\n- {old}\n+ {new}\n> {}\n", text(&result).lines().next().unwrap()).unwrap();
+        write!(written, "\n== {title}\n- {old}\n+ {new}\n> {}\n", text(&result).lines().next().unwrap()).unwrap();
         for effect in &result.plan.effects {
             writeln!(written, "{} | {}", effect.severity.word(), effect.objects.join(", ")).unwrap();
         }
@@ -103,7 +103,7 @@ fn values_and_their_manifests_get_the_same_plan() {
 }
 
 #[test]
-fn a_cluster_document_is_expanded_beside_the_other_objects() {
+fn a_cluster_document_is_expanded_among_the_other_objects() {
     let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {name: mq}\n";
     let web = "---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 80}]}\n";
     let deny =

@@ -1,44 +1,44 @@
-//! Edits against their cases. Behind `=> ` stand the changes, `set PATH VALUE`, `remove PATH` and so on, both in JSON; the
-//! edited text follows, or the reason why there is none. `RMQ_BLESS=1` writes both.
+//! The cases of editing.txt. Each `=> ` line is a change, such as `set PATH VALUE` or `remove PATH`, with JSON
+//! arguments. The edited text or the error follows, and `RMQ_BLESS=1` updates it.
 
 use casebook::Case;
 use rmq::yaml::edit::{self, Change};
 use rmq::yaml::{Entry, FieldPath, Mapping, Node, Step, Value};
 use serde_json::Value as Json;
 
-const REFUSED: &str = "cannot: ";
+const ERROR_PREFIX: &str = "cannot: ";
 
 fn cases() -> Vec<Case> {
     casebook::read(&crate::file("editing.txt")).unwrap()
 }
 
 fn changes(case: &Case) -> Vec<Change> {
-    case.results.iter().filter(|line| !line.starts_with(REFUSED)).map(|line| change(line)).collect()
+    case.results.iter().filter(|line| !line.starts_with(ERROR_PREFIX)).map(|line| change(line)).collect()
 }
 
 #[test]
-fn cases_are_edited_as_the_file_says() {
+fn edits_match_the_case_file() {
     let edited = cases().into_iter().map(|mut case| {
         let outcome = edit::edited(&case.text, &changes(&case));
-        case.results.retain(|line| !line.starts_with(REFUSED));
-        case.results.extend(outcome.as_ref().err().map(|reason| format!("{REFUSED}{reason}")));
+        case.results.retain(|line| !line.starts_with(ERROR_PREFIX));
+        case.results.extend(outcome.as_ref().err().map(|reason| format!("{ERROR_PREFIX}{reason}")));
         Case { after: outcome.unwrap_or_default(), ..case }
     });
-    casebook::hold(&crate::file("editing.txt"), &edited.collect::<Vec<_>>());
+    casebook::assert_matches(&crate::file("editing.txt"), &edited.collect::<Vec<_>>());
 }
 
 #[test]
 fn a_second_edit_changes_nothing() {
     for case in cases() {
-        let repeatable: Vec<Change> = changes(&case).into_iter().filter(is_repeatable).collect();
-        if let Ok(once) = edit::edited(&case.text, &repeatable) {
-            assert_eq!(edit::edited(&once, &repeatable).as_ref(), Ok(&once), "{}", case.name);
+        let idempotent: Vec<Change> = changes(&case).into_iter().filter(is_idempotent).collect();
+        if let Ok(once) = edit::edited(&case.text, &idempotent) {
+            assert_eq!(edit::edited(&once, &idempotent).as_ref(), Ok(&once), "{}", case.name);
         }
     }
 }
 
-/// Items move when one is inserted or removed.
-fn is_repeatable(change: &Change) -> bool {
+/// Returns whether a change is idempotent. Inserting or removing a list item shifts the indexes.
+fn is_idempotent(change: &Change) -> bool {
     match change {
         Change::Set(..) => true,
         Change::Insert(..) | Change::Replace(..) | Change::Follow(..) => false,
@@ -47,12 +47,12 @@ fn is_repeatable(change: &Change) -> bool {
 }
 
 #[test]
-fn every_reading_case_takes_an_annotation_or_refuses() {
-    // The other half are lists or broken.
+fn most_objects_of_the_reading_cases_accept_an_annotation() {
+    // The other half of the cases are lists or invalid.
     assert!(annotated().len() > 100, "{}", annotated().len());
 }
 
-/// Returns all edited texts: Kubernetes has to read in them what we read.
+/// Returns all edited texts. Kubernetes must parse them to the same values as rmq.
 pub(crate) fn edited() -> Vec<String> {
     let edited = cases().into_iter().filter_map(|case| edit::edited(&case.text, &changes(&case)).ok());
     edited.chain(annotated()).collect()

@@ -1,4 +1,4 @@
-//! Input that means harm: it is refused or read, quickly and within bounds.
+//! Hostile input is rejected or parsed within time and memory limits.
 
 #![expect(clippy::format_collect, reason = "tests need not be fast")]
 
@@ -17,7 +17,7 @@ fn parse(text: &str) -> Result<Node, String> {
 }
 
 #[test]
-fn deep_nesting_is_refused() {
+fn deep_nesting_is_rejected() {
     for text in ["[".repeat(300_000), "{a: ".repeat(100_000), "- ".repeat(100_000), "? ".repeat(100_000)] {
         let error = parse(&text).unwrap_err();
         assert!(error.contains("nested more than 1,000 levels") || error.contains("not closed"), "{error}");
@@ -29,7 +29,7 @@ fn deep_nesting_is_refused() {
 }
 
 #[test]
-fn nesting_through_aliases_is_refused() {
+fn deep_nesting_through_aliases_is_rejected() {
     let chain: String = (1..5000).map(|number| format!("a{number}: &a{number} [*a{}]\n", number - 1)).collect();
     let error = parse(&format!("a0: &a0 x\n{chain}")).unwrap_err();
     assert!(error.contains("1,000 levels") || error.contains("aliases"), "{error}");
@@ -44,7 +44,7 @@ fn allowed_depth_is_read_written_and_dropped() {
 }
 
 #[test]
-fn copies_are_bounded() {
+fn alias_expansion_is_bounded() {
     let long = "x".repeat(1 << 20);
     let text = format!("a: &a {long}\nb: [{}]\n", vec!["*a"; 1000].join(", "));
     assert!(parse(&text).unwrap_err().contains("64 MiB"));
@@ -62,8 +62,8 @@ fn large_documents_are_read() {
 }
 
 #[test]
-fn messages_say_what_to_do() {
-    for (text, want) in [
+fn syntax_errors_have_a_message_a_location_and_help() {
+    for (text, expected) in [
         ("a:\n\tb: 1\n", "RMQ001 a tab stands where YAML takes only spaces at 3"),
         ("a: 1\nb: 2\na: 3\n", "RMQ002 the key `a` stands twice in one mapping at 10"),
         ("a: \"x\\d\"\n", "RMQ001 the double-quoted text holds an escape that YAML does not know at 5"),
@@ -98,6 +98,6 @@ fn messages_say_what_to_do() {
         ("a: |\n    \n  x\n", "RMQ001 wrongly indented line in block scalar at 12"),
         ("a: x\n\tb\n", "RMQ001 a tab stands where YAML takes only spaces at 5"),
     ] {
-        assert_eq!(parse(text).unwrap_err(), want, "{text:?}");
+        assert_eq!(parse(text).unwrap_err(), expected, "{text:?}");
     }
 }

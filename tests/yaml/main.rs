@@ -1,9 +1,8 @@
-//! The YAML module against the answers of Kubernetes' own Go code, which `cargo xtask go-oracle` asks.
+//! The YAML parser, writer and editor. `cargo xtask go-oracle` records the results of Kubernetes' own parser.
 
 #![expect(clippy::disallowed_methods, reason = "tests read their cases from files")]
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
 
-mod answer;
 mod editing;
 mod hostile;
 mod peer;
@@ -25,7 +24,7 @@ fn cases() -> &'static [Case] {
     &CASES
 }
 
-/// Returns the texts of the documents of a stream; none for a broken one.
+/// Returns the text of each document, or no documents if the stream cannot be split.
 fn documents(text: &str) -> impl Iterator<Item = &str> {
     rmq::yaml::split(text).unwrap_or_default().into_iter().filter_map(|chunk| text.get(chunk.content.range()))
 }

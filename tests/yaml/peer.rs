@@ -1,46 +1,52 @@
-//! `serde_yaml` beside our reader: why it never touches a user's manifest.
+//! Shows why rmq does not parse users' manifests with `serde_yaml`.
 //!
-//! It is archived and reads YAML 1.2 with parts of 1.1. Where it differs in silence, a manifest would mean something
-//! else to Kubernetes than to us.
+//! That crate is archived, and reads YAML 1.2 with parts of 1.1. For some input it silently returns other values than
+//! Kubernetes does.
 
 use serde_json::Value as Json;
+use support::yaml_oracle::is_same;
 
-use crate::answer::is_same;
-use crate::reading::told;
+use crate::reading::kubernetes_result;
 
 #[derive(Default)]
 struct Tally {
     same: usize,
-    other: Vec<&'static str>,
-    refused: usize,
+    different: Vec<&'static str>,
+    rejected: usize,
 }
 
 #[test]
-fn serde_yaml_reads_other_values_in_silence() {
+fn serde_yaml_silently_returns_other_values() {
     let mut tally = Tally::default();
     for case in crate::cases() {
-        let theirs = told(case);
+        let theirs = kubernetes_result(case);
         if theirs.error.is_some() || theirs.documents.is_empty() {
             continue;
         }
         let parsed: Result<Vec<Json>, _> = theirs.documents.iter().map(|text| serde_json::from_str(text)).collect();
-        // A case of depth is too deep for serde_json as well.
-        let Ok(wanted) = parsed else { continue };
+        // The cases with deep nesting exceed the depth limit of serde_json too.
+        let Ok(expected) = parsed else { continue };
         match read(&case.text) {
-            None => tally.refused += 1,
-            Some(found) if found.len() == wanted.len() && found.iter().zip(&wanted).all(|(a, b)| is_same(a, b)) => {
+            None => tally.rejected += 1,
+            Some(actual)
+                if actual.len() == expected.len() && actual.iter().zip(&expected).all(|(a, b)| is_same(a, b)) =>
+            {
                 tally.same += 1;
             }
-            Some(_) => tally.other.push(&case.name),
+            Some(_) => tally.different.push(&case.name),
         }
     }
-    assert_eq!((tally.same, tally.refused, tally.other.len()), (84, 18, 31), "same, refused, another value");
+    assert_eq!((tally.same, tally.rejected, tally.different.len()), (84, 18, 31), "same, rejected, different");
     for case in ["bool", "octal", "merge"] {
-        assert!(tally.other.contains(&case), "serde_yaml now reads {case} as Kubernetes does: {:?}", tally.other);
+        assert!(
+            tally.different.contains(&case),
+            "serde_yaml now reads {case} as Kubernetes does: {:?}",
+            tally.different
+        );
     }
 }
 
-/// Reads every document that is not null, as our reader's test does.
+/// Parses every non-null document with `serde_yaml`.
 fn read(text: &str) -> Option<Vec<Json>> {
     let documents = crate::documents(text).map(|document| serde_yaml::from_str::<Json>(document).ok());
     let values = documents.collect::<Option<Vec<Json>>>()?;

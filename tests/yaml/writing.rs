@@ -1,4 +1,4 @@
-//! What is written is read back: by ourselves here, by Kubernetes in the answers that `cargo xtask go-oracle` keeps.
+//! Round trip of the writer: through rmq's parser, and through Kubernetes' as recorded by `cargo xtask go-oracle`.
 
 use proptest::prelude::*;
 use rmq::diagnostic::source::{Sources, Span};
@@ -8,7 +8,7 @@ use serde_json::Value as Json;
 
 use crate::file;
 
-/// Texts that readers take for something else.
+/// Strings that a parser misreads unless they are quoted or escaped.
 const HOSTILE: &[&str] = &[
     "",
     " ",
@@ -224,7 +224,7 @@ fn mapping(entries: impl IntoIterator<Item = Entry>) -> Node {
     Node::generated(mapping)
 }
 
-/// Returns the documents whose written form Kubernetes has to read back.
+/// Returns the documents that must survive the round trip.
 fn documents() -> Vec<Node> {
     let long = "k".repeat(1100);
     let escaped = "\u{85}".repeat(300);
@@ -248,51 +248,51 @@ fn documents() -> Vec<Node> {
     documents
 }
 
-/// Returns the texts that are written for a document, one form each.
-fn forms(node: &Node) -> Vec<String> {
-    let mut forms = vec![
+/// Returns the document written in each style.
+fn styles(node: &Node) -> Vec<String> {
+    let mut styles = vec![
         yaml::write::document(node),
         format!("root:\n{}\n", yaml::write::block(node, 4)),
         format!("root: {}\n", yaml::write::flow(node)),
     ];
     if let Some(text) = node.get("value").and_then(Node::as_str) {
-        forms.push(format!("root: {}\n", yaml::write::literal(text, 2)));
-        forms.push(format!("- {}\n", yaml::write::scalar(text)));
-        forms.push(format!("{{\"root\": {}}}\n", yaml::write::quoted(text)));
+        styles.push(format!("root: {}\n", yaml::write::literal(text, 2)));
+        styles.push(format!("- {}\n", yaml::write::scalar(text)));
+        styles.push(format!("{{\"root\": {}}}\n", yaml::write::quoted(text)));
     }
-    forms
+    styles
 }
 
-/// Returns the JSON that each form stands for, in the order of `forms`.
-fn meanings(node: &Node) -> Vec<Json> {
+/// Returns the expected JSON for each style, in the order of `styles`.
+fn expected_values(node: &Node) -> Vec<Json> {
     let json = serde_json::to_value(node).unwrap();
     let root = |value: &Json| serde_json::json!({ "root": value });
-    let mut meanings = vec![json.clone(), root(&json), root(&json)];
+    let mut expected_values = vec![json.clone(), root(&json), root(&json)];
     if let Some(text) = json.get("value") {
-        meanings.extend([root(text), serde_json::json!([text]), root(text)]);
+        expected_values.extend([root(text), serde_json::json!([text]), root(text)]);
     }
-    meanings
+    expected_values
 }
 
 #[test]
 fn kubernetes_reads_back_what_is_written() {
     let nodes = documents();
     let edited = crate::editing::edited();
-    let written: Vec<String> = nodes.iter().flat_map(forms).chain(edited.iter().cloned()).collect();
+    let written: Vec<String> = nodes.iter().flat_map(styles).chain(edited.iter().cloned()).collect();
     let path = file("written/streams.json");
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(&path, serde_json::to_string_pretty(&written).unwrap() + "\n").unwrap();
     }
-    let kept: Vec<String> = serde_json::from_str(&std::fs::read_to_string(&path).unwrap()).unwrap();
-    assert!(kept == written, "the writer changed: run with RMQ_BLESS=1, then `cargo xtask go-oracle --bless`");
-    let answers: Vec<String> =
+    let recorded: Vec<String> = serde_json::from_str(&std::fs::read_to_string(&path).unwrap()).unwrap();
+    assert!(recorded == written, "the writer changed: run with RMQ_BLESS=1, then `cargo xtask go-oracle --bless`");
+    let results: Vec<String> =
         serde_json::from_str(&std::fs::read_to_string(file("written/answers.json")).unwrap()).unwrap();
     let edited = edited.iter().map(|text| serde_json::to_value(read(text)).unwrap());
-    let meant: Vec<Json> = nodes.iter().flat_map(meanings).chain(edited).collect();
-    assert_eq!(answers.len(), written.len());
-    for ((answer, written), meant) in answers.iter().zip(&written).zip(&meant) {
-        let read = answer.strip_prefix("document ").and_then(|json| serde_json::from_str::<Json>(json).ok());
-        assert!(read.as_ref().is_some_and(|read| crate::answer::is_same(read, meant)), "{written}\n{answer}");
+    let expected: Vec<Json> = nodes.iter().flat_map(expected_values).chain(edited).collect();
+    assert_eq!(results.len(), written.len());
+    for ((result, written), expected) in results.iter().zip(&written).zip(&expected) {
+        let read = result.strip_prefix("document ").and_then(|json| serde_json::from_str::<Json>(json).ok());
+        assert!(read.as_ref().is_some_and(|read| support::yaml_oracle::is_same(read, expected)), "{written}\n{result}");
     }
 }
 
@@ -303,10 +303,10 @@ fn read(text: &str) -> Node {
 }
 
 #[test]
-fn we_read_back_what_is_written() {
+fn rmq_reads_back_what_is_written() {
     for node in documents() {
-        for (form, meant) in forms(&node).iter().zip(meanings(&node)) {
-            assert_eq!(serde_json::to_value(read(form)).unwrap(), meant, "{form}");
+        for (style, expected) in styles(&node).iter().zip(expected_values(&node)) {
+            assert_eq!(serde_json::to_value(read(style)).unwrap(), expected, "{style}");
         }
     }
 }
@@ -352,11 +352,11 @@ proptest! {
     fn broken_cases_never_panic(case in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>(), junk in any_text()) {
         let cases = crate::cases();
         let mut broken = case.get(cases).text.clone();
-        let mut place = cut.index(broken.len() + 1);
-        while !broken.is_char_boundary(place) {
-            place -= 1;
+        let mut offset = cut.index(broken.len() + 1);
+        while !broken.is_char_boundary(offset) {
+            offset -= 1;
         }
-        broken.insert_str(place, &junk);
+        broken.insert_str(offset, &junk);
         let source = Sources::new().add("broken", broken.as_str());
         for document in crate::documents(&broken) {
             let change = Change::Set(FieldPath::from(["metadata", "labels", "on"]), Node::generated(junk.as_str()));

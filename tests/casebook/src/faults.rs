@@ -1,4 +1,4 @@
-//! Faults in healthy manifests, each with what `rmq lint` says to it; `tests/data/lint/kinds.txt` tells how they are written.
+//! Faults injected into healthy manifests, with the expected lint findings. See `tests/data/lint/kinds.txt`.
 
 use std::fs;
 use std::io::{Error, Result};
@@ -7,54 +7,56 @@ use std::path::Path;
 /// One fault in a healthy cluster.
 #[derive(Clone, Debug)]
 pub struct Fault {
-    /// The file with the cluster.
+    /// The name of the file with the healthy manifests.
     pub base: String,
-    /// What was done to it.
+    /// A description of the fault.
     pub about: String,
     /// The manifests with the fault.
     pub text: String,
-    /// The findings.
+    /// The expected findings.
     pub wanted: Vec<String>,
 }
 
-/// Returns the findings that the comments of a file expect.
+/// Returns the expected findings that a file lists in `#! ` comments.
 pub fn expected(text: &str) -> Vec<String> {
     text.lines().filter_map(|line| line.strip_prefix("#! ")).map(str::to_owned).collect()
 }
 
-/// Returns the faults of `kinds.txt` in a folder.
-pub fn read(folder: &Path) -> Result<Vec<Fault>> {
-    fs::read_to_string(folder.join("kinds.txt"))?.split("\n== ").skip(1).map(|case| fault(folder, case)).collect()
+/// Returns the faults of `kinds.txt` in a directory.
+pub fn read(dir: &Path) -> Result<Vec<Fault>> {
+    fs::read_to_string(dir.join("kinds.txt"))?.split("\n== ").skip(1).map(|case| parse_fault(dir, case)).collect()
 }
 
-fn fault(folder: &Path, case: &str) -> Result<Fault> {
+fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
     let mut lines = case.lines().take_while(|line| !line.is_empty() && !line.starts_with('#')).peekable();
     let head = lines.next().unwrap_or_default();
-    let wrong = |line: &str| Error::other(format!("{head}: `{line}` does not fit"));
-    let (base, about) = head.split_once(": ").ok_or_else(|| wrong(head))?;
-    let mut text = fs::read_to_string(folder.join(base))?;
+    let invalid = |line: &str| Error::other(format!("{head}: `{line}` is invalid or does not match"));
+    let (base, about) = head.split_once(": ").ok_or_else(|| invalid(head))?;
+    let mut text = fs::read_to_string(dir.join(base))?;
     let mut wanted = expected(&text);
     while let Some(line) = lines.next() {
         match line.split_at_checked(2) {
             Some(("- ", old)) => {
                 let new = std::iter::from_fn(|| lines.next_if(|line| line.starts_with('+')));
                 let new: Vec<&str> = new.map(|line| line.get(2..).unwrap_or_default()).collect();
-                change(&mut text, old, &new.join("\n")).ok_or_else(|| wrong(line))?;
+                replace_once(&mut text, old, &new.join("\n")).ok_or_else(|| invalid(line))?;
             }
             Some(("! ", finding)) => wanted.push(finding.to_owned()),
-            Some(("? ", mended)) => {
-                wanted.remove(wanted.iter().position(|it| it == mended).ok_or_else(|| wrong(line))?);
+            Some(("? ", fixed)) => {
+                wanted.remove(wanted.iter().position(|finding| finding == fixed).ok_or_else(|| invalid(line))?);
             }
-            _ => return Err(wrong(line)),
+            _ => return Err(invalid(line)),
         }
     }
     Ok(Fault { base: base.to_owned(), about: about.to_owned(), text, wanted })
 }
 
-/// Replaces a text that stands once; a line of which nothing is left goes too.
-fn change(text: &mut String, old: &str, new: &str) -> Option<()> {
+/// Replaces the only occurrence of `old`, or with `OLD | ANCHOR` the last one before the anchor.
+///
+/// Removes the line if nothing is left of it.
+fn replace_once(text: &mut String, old: &str, new: &str) -> Option<()> {
     let (old, start) = match old.split_once(" | ") {
-        Some((old, behind)) => (old, text.get(..text.rfind(behind)?)?.rfind(old)?),
+        Some((old, anchor)) => (old, text.get(..text.rfind(anchor)?)?.rfind(old)?),
         None => (old, text.find(old).filter(|first| text.rfind(old) == Some(*first))?),
     };
     text.replace_range(start..start + old.len(), new);

@@ -1,15 +1,16 @@
-//! One file with many cases, to be read from top to bottom:
+//! Reads and writes files that contain many test cases:
 //!
 //! ```text
-//! What the cases are about.
+//! A description of the file.
 //!
 //! == NAME
-//! the text
-//! => what comes of it, on as many lines as it takes
-//! and a text again, if there is one
+//! the input text
+//! => a result line; there may be several
+//! the output text, if any
 //! ```
 //!
-//! What nobody sees is written as in Rust: `\u{9}` is a tab, `\u{d}` the end of a line of Windows, `\u{20}` a blank behind
+//! Invisible characters are escaped as in Rust: `\u{9}` is a tab, `\u{d}` a carriage return, `\u{20}` a trailing
+//! space. `\u{61*900}` is `a` repeated 900 times. Any other `\` is literal.
 //! which the line ends. `\u{61*900}` is 900 times `a`. Every other `\` is a `\`.
 
 #![expect(clippy::disallowed_methods, reason = "tests read their cases from files")]
@@ -20,119 +21,118 @@ use std::fmt::Write as _;
 use std::io;
 use std::path::Path;
 
-/// Stands below a text whose last line does not end, as git says it.
-const OPEN: &str = "\n\\ No newline at end of file";
-/// So long a row of one character is counted.
-const LONG: usize = 100;
+/// Follows a text without a final newline, as in a git diff.
+const NO_FINAL_NEWLINE: &str = "\n\\ No newline at end of file";
+/// The shortest run of one character that is written with a repeat count.
+const MIN_RUN_LENGTH: usize = 100;
 
 /// One case of a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Case {
-    /// What it is called.
+    /// The name after `== `.
     pub name: String,
-    /// What is tried.
+    /// The input text.
     pub text: String,
-    /// What comes of it, or what is done to it.
+    /// The `=> ` lines: results, or operations on the input.
     pub results: Vec<String>,
-    /// The text that comes of it.
+    /// The output text.
     pub after: String,
 }
 
 impl Case {
-    fn read(written: &str) -> Self {
-        let mut parts = written.strip_suffix('\n').unwrap_or(written).split("\n=> ");
-        let (name, text) = part(parts.next().unwrap_or_default());
-        let (results, texts): (_, Vec<String>) = parts.map(part).unzip();
+    fn parse(encoded: &str) -> Self {
+        let mut parts = encoded.strip_suffix('\n').unwrap_or(encoded).split("\n=> ");
+        let (name, text) = split_section(parts.next().unwrap_or_default());
+        let (results, texts): (_, Vec<String>) = parts.map(split_section).unzip();
         Self { name, text, results, after: texts.concat() }
     }
 
-    fn written(&self) -> String {
-        let results: String = self.results.iter().map(|line| ["=> ", &shown(line), "\n"].concat()).collect();
-        format!("\n== {}\n{}{results}{}", shown(&self.name), block(&self.text), block(&self.after))
+    fn serialize(&self) -> String {
+        let results: String = self.results.iter().map(|line| ["=> ", &escape(line), "\n"].concat()).collect();
+        format!("\n== {}\n{}{results}{}", escape(&self.name), escape_block(&self.text), escape_block(&self.after))
     }
 }
 
-/// Returns the cases of a file in their order.
+/// Returns the cases of a file, in order.
 pub fn read(path: &Path) -> io::Result<Vec<Case>> {
-    Ok(std::fs::read_to_string(path)?.split("\n== ").skip(1).map(Case::read).collect())
+    Ok(std::fs::read_to_string(path)?.split("\n== ").skip(1).map(Case::parse).collect())
 }
 
-/// Writes the cases below what the file says about them.
+/// Replaces the cases of a file, and keeps its description.
 pub fn write(path: &Path, cases: &[Case]) -> io::Result<()> {
     let file = std::fs::read_to_string(path)?;
-    let about = file.split("\n== ").next().unwrap_or_default();
-    std::fs::write(path, cases.iter().fold(about.to_owned(), |file, case| file + &case.written()))
+    let description = file.split("\n== ").next().unwrap_or_default();
+    std::fs::write(path, cases.iter().fold(description.to_owned(), |file, case| file + &case.serialize()))
 }
 
-/// Holds cases against those in the file. With `RMQ_BLESS` they are written there first.
+/// Asserts that the file contains exactly these cases. With `RMQ_BLESS` set, updates the file and fails once.
 ///
 /// # Panics
-/// Fails with every case that is other than in the file.
-pub fn hold(path: &Path, cases: &[Case]) {
-    let kept = read(path).unwrap_or_default();
-    let changed: String = cases.iter().filter(|case| !kept.contains(case)).map(Case::written).collect();
-    if kept != cases && std::env::var_os("RMQ_BLESS").is_some() {
-        let written = write(path, cases);
-        assert!(written.is_ok(), "{}: {written:?}", path.display());
+/// Panics with every case that differs from the file.
+pub fn assert_matches(path: &Path, cases: &[Case]) {
+    let recorded = read(path).unwrap_or_default();
+    let changed: String = cases.iter().filter(|case| !recorded.contains(case)).map(Case::serialize).collect();
+    if recorded != cases && std::env::var_os("RMQ_BLESS").is_some() {
+        let result = write(path, cases);
+        assert!(result.is_ok(), "{}: {result:?}", path.display());
     }
-    assert!(kept == cases, "other than in {}:\n{changed}", path.display());
+    assert!(recorded == cases, "cases that differ from {}:\n{changed}", path.display());
 }
 
-/// Returns the first line and the text below it.
-fn part(written: &str) -> (String, String) {
-    let Some((line, text)) = written.split_once('\n') else { return (meant(written), String::new()) };
-    let text = text.strip_suffix(OPEN).map_or_else(|| format!("{text}\n"), str::to_owned);
-    (meant(line), meant(&text))
+/// Returns the first line and the text below it, both unescaped.
+fn split_section(encoded: &str) -> (String, String) {
+    let Some((line, text)) = encoded.split_once('\n') else { return (unescape(encoded), String::new()) };
+    let text = text.strip_suffix(NO_FINAL_NEWLINE).map_or_else(|| format!("{text}\n"), str::to_owned);
+    (unescape(line), unescape(&text))
 }
 
-/// Returns a text as it stands below its line.
-fn block(text: &str) -> String {
-    let lines: String = text.split_inclusive('\n').map(shown).collect();
-    let is_open = !lines.is_empty() && !lines.ends_with('\n');
-    if is_open { format!("{lines}{OPEN}\n") } else { lines }
+/// Escapes a multi-line text, and marks a missing final newline.
+fn escape_block(text: &str) -> String {
+    let lines: String = text.split_inclusive('\n').map(escape).collect();
+    let lacks_final_newline = !lines.is_empty() && !lines.ends_with('\n');
+    if lacks_final_newline { format!("{lines}{NO_FINAL_NEWLINE}\n") } else { lines }
 }
 
-/// Returns a line with all that nobody would see in it, or take for another thing.
-fn shown(line: &str) -> String {
+/// Escapes invisible characters, long runs, and text that looks like the file's own syntax.
+fn escape(line: &str) -> String {
     let (line, end) = line.strip_suffix('\n').map_or((line, ""), |line| (line, "\n"));
-    let is_mark = ["== ", "=> ", "\\ "].iter().any(|mark| line.starts_with(mark));
-    let (mut shown, mut rest) = (String::new(), line);
-    while let Some(letter) = rest.chars().next() {
-        let after = rest.trim_start_matches(letter);
-        let (row, code) = (rest.strip_suffix(after).unwrap_or(rest), u32::from(letter));
-        let is_taken = letter == ' ' && after.is_empty() || letter == '\\' && after.starts_with("u{");
-        let is_hidden = is_hidden(letter) || is_taken || is_mark && rest.len() == line.len();
-        let _ = match row.chars().count() {
-            1 if is_hidden => write!(shown, "\\u{{{code:x}}}"),
-            count if is_hidden || count >= LONG => write!(shown, "\\u{{{code:x}*{count}}}"),
-            _ => write!(shown, "{row}"),
+    let is_syntax = ["== ", "=> ", "\\ "].iter().any(|prefix| line.starts_with(prefix));
+    let (mut escaped, mut rest) = (String::new(), line);
+    while let Some(ch) = rest.chars().next() {
+        let after = rest.trim_start_matches(ch);
+        let (run, code) = (rest.strip_suffix(after).unwrap_or(rest), u32::from(ch));
+        let is_ambiguous = ch == ' ' && after.is_empty() || ch == '\\' && after.starts_with("u{");
+        let is_hidden = is_hidden(ch) || is_ambiguous || is_syntax && rest.len() == line.len();
+        let _ = match run.chars().count() {
+            1 if is_hidden => write!(escaped, "\\u{{{code:x}}}"),
+            count if is_hidden || count >= MIN_RUN_LENGTH => write!(escaped, "\\u{{{code:x}*{count}}}"),
+            _ => write!(escaped, "{run}"),
         };
         rest = after;
     }
-    shown + end
+    escaped + end
 }
 
-fn is_hidden(letter: char) -> bool {
-    !"\"'\\".contains(letter) && letter.escape_debug().len() > 1
+fn is_hidden(ch: char) -> bool {
+    !"\"'\\".contains(ch) && ch.escape_debug().len() > 1
 }
 
-/// Returns what is written.
-fn meant(written: &str) -> String {
-    let mut parts = written.split("\\u{");
-    let mut meant = parts.next().unwrap_or_default().to_owned();
+fn unescape(encoded: &str) -> String {
+    let mut parts = encoded.split("\\u{");
+    let mut unescaped = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        match part.split_once('}').and_then(|(code, rest)| Some((letters(code)?, rest))) {
-            Some((letters, rest)) => meant.extend([letters.as_str(), rest]),
-            None => meant.extend(["\\u{", part]),
+        match part.split_once('}').and_then(|(code, rest)| Some((decode_escape(code)?, rest))) {
+            Some((chars, rest)) => unescaped.extend([chars.as_str(), rest]),
+            None => unescaped.extend(["\\u{", part]),
         }
     }
-    meant
+    unescaped
 }
 
-fn letters(code: &str) -> Option<String> {
+fn decode_escape(code: &str) -> Option<String> {
     let (code, count) = code.split_once('*').unwrap_or((code, "1"));
-    let letter = char::from_u32(u32::from_str_radix(code, 16).ok()?)?;
-    Some(letter.to_string().repeat(count.parse().ok()?))
+    let ch = char::from_u32(u32::from_str_radix(code, 16).ok()?)?;
+    Some(ch.to_string().repeat(count.parse().ok()?))
 }
 
 #[cfg(test)]
@@ -140,8 +140,8 @@ mod tests {
     use super::Case;
 
     #[test]
-    fn every_text_comes_back_from_what_is_written() {
-        let rows = ["[", " ", "\0", "\\"].map(|letter| letter.repeat(300));
+    fn every_text_round_trips() {
+        let runs = ["[", " ", "\0", "\\"].map(|ch| ch.repeat(300));
         let texts = [
             "",
             "\n",
@@ -160,13 +160,13 @@ mod tests {
             "\\ No newline at end of file",
             "a\n\\ No newline at end of file\n",
         ];
-        for text in texts.into_iter().chain(rows.iter().map(String::as_str)) {
+        for text in texts.into_iter().chain(runs.iter().map(String::as_str)) {
             let line = text.replace('\n', " ");
             for results in [vec![], vec![line.clone()], vec![line.clone(), "b".to_owned()]] {
                 let after = if results.is_empty() { String::new() } else { text.to_owned() };
                 let case = Case { name: format!("a{line}"), text: text.to_owned(), results, after };
-                let written = case.written();
-                assert_eq!(Case::read(written.strip_prefix("\n== ").unwrap()), case, "{written}");
+                let encoded = case.serialize();
+                assert_eq!(Case::parse(encoded.strip_prefix("\n== ").unwrap()), case, "{encoded}");
             }
         }
     }

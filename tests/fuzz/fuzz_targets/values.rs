@@ -4,6 +4,6 @@ use libfuzzer_sys::Corpus;
 
 libfuzzer_sys::fuzz_target!(|input: &[u8]| -> Corpus {
     let Ok(text) = std::str::from_utf8(input) else { return Corpus::Reject };
-    laws::values::check(text);
+    properties::values::check(text);
     Corpus::Keep
 });

@@ -1,10 +1,10 @@
-//! What `rmq` renders fits the types of k8s-openapi; and `rmq` reads by them, from a table of its own.
+//! Checks rendered objects against the types of k8s-openapi, and generates rmq's schema table from those types.
 
 #![cfg(test)]
-#![allow(clippy::expect_used, clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
-#![allow(clippy::disallowed_methods, reason = "tests read and write files of the project")]
+#![allow(clippy::expect_used, clippy::unwrap_used, clippy::panic, reason = "tests fail by panicking")]
+#![allow(clippy::disallowed_methods, reason = "tests do I/O")]
 
-mod judge;
+mod differential;
 mod merge;
 mod record;
 mod rendered;
@@ -23,58 +23,59 @@ use serde::{Serialize, de::DeserializeOwned};
 
 use record::{Types, record};
 
-/// Reads an object as its type; the error of serde.
-type Read = fn(serde_json::Value) -> Result<(), serde_json::Error>;
-/// Reads the YAML of an object as its type, and returns all that the type has taken.
-type Take = fn(&str) -> Result<serde_json::Value, serde_yaml::Error>;
+/// Deserializes an object into its k8s-openapi type, only to see whether that succeeds.
+type Validate = fn(serde_json::Value) -> Result<(), serde_json::Error>;
+/// Deserializes YAML into its k8s-openapi type and serializes it again, which drops unknown fields.
+type RoundTrip = fn(&str) -> Result<serde_json::Value, serde_yaml::Error>;
 
-/// A kind of objects that stands beside RocketMQ.
-struct Known {
+/// A Kubernetes kind that rmq's schema check supports.
+struct SupportedKind {
     api_version: &'static str,
     kind: &'static str,
     record: fn(&RefCell<Types>) -> String,
-    read: Read,
-    take: Take,
+    validate: Validate,
+    round_trip: RoundTrip,
 }
 
-const fn known<T: Resource + DeserializeOwned + Serialize>() -> Known {
-    let read: Read = |object| serde_json::from_value::<T>(object).map(drop);
-    let take: Take = |yaml| serde_yaml::from_str::<T>(yaml).map(|object| serde_json::to_value(object).unwrap());
-    Known { api_version: T::API_VERSION, kind: T::KIND, record: record::<T>, read, take }
+const fn kind<T: Resource + DeserializeOwned + Serialize>() -> SupportedKind {
+    let validate: Validate = |object| serde_json::from_value::<T>(object).map(drop);
+    let round_trip: RoundTrip =
+        |yaml| serde_yaml::from_str::<T>(yaml).map(|object| serde_json::to_value(object).unwrap());
+    SupportedKind { api_version: T::API_VERSION, kind: T::KIND, record: record::<T>, validate, round_trip }
 }
 
-const KINDS: &[Known] = &[
-    known::<core::ConfigMap>(),
-    known::<core::Endpoints>(),
-    known::<core::LimitRange>(),
-    known::<core::Namespace>(),
-    known::<core::Node>(),
-    known::<core::PersistentVolume>(),
-    known::<core::PersistentVolumeClaim>(),
-    known::<core::Pod>(),
-    known::<core::ResourceQuota>(),
-    known::<core::Secret>(),
-    known::<core::Service>(),
-    known::<core::ServiceAccount>(),
-    known::<apps::DaemonSet>(),
-    known::<apps::Deployment>(),
-    known::<apps::ReplicaSet>(),
-    known::<apps::StatefulSet>(),
-    known::<autoscaling::HorizontalPodAutoscaler>(),
-    known::<autoscaling_v1::HorizontalPodAutoscaler>(),
-    known::<batch::CronJob>(),
-    known::<batch::Job>(),
-    known::<discovery::EndpointSlice>(),
-    known::<networking::Ingress>(),
-    known::<networking::IngressClass>(),
-    known::<networking::NetworkPolicy>(),
-    known::<policy::PodDisruptionBudget>(),
-    known::<rbac::ClusterRole>(),
-    known::<rbac::ClusterRoleBinding>(),
-    known::<rbac::Role>(),
-    known::<rbac::RoleBinding>(),
-    known::<scheduling::PriorityClass>(),
-    known::<storage::StorageClass>(),
+const KINDS: &[SupportedKind] = &[
+    kind::<core::ConfigMap>(),
+    kind::<core::Endpoints>(),
+    kind::<core::LimitRange>(),
+    kind::<core::Namespace>(),
+    kind::<core::Node>(),
+    kind::<core::PersistentVolume>(),
+    kind::<core::PersistentVolumeClaim>(),
+    kind::<core::Pod>(),
+    kind::<core::ResourceQuota>(),
+    kind::<core::Secret>(),
+    kind::<core::Service>(),
+    kind::<core::ServiceAccount>(),
+    kind::<apps::DaemonSet>(),
+    kind::<apps::Deployment>(),
+    kind::<apps::ReplicaSet>(),
+    kind::<apps::StatefulSet>(),
+    kind::<autoscaling::HorizontalPodAutoscaler>(),
+    kind::<autoscaling_v1::HorizontalPodAutoscaler>(),
+    kind::<batch::CronJob>(),
+    kind::<batch::Job>(),
+    kind::<discovery::EndpointSlice>(),
+    kind::<networking::Ingress>(),
+    kind::<networking::IngressClass>(),
+    kind::<networking::NetworkPolicy>(),
+    kind::<policy::PodDisruptionBudget>(),
+    kind::<rbac::ClusterRole>(),
+    kind::<rbac::ClusterRoleBinding>(),
+    kind::<rbac::Role>(),
+    kind::<rbac::RoleBinding>(),
+    kind::<scheduling::PriorityClass>(),
+    kind::<storage::StorageClass>(),
 ];
 
 /// Returns the table: the kinds, then the types with their fields.
@@ -84,7 +85,7 @@ fn table() -> String {
                     # Written by `RMQ_BLESS=1 cargo test --package typed`; the kinds are chosen in tests/typed/src/lib.rs.\n"
         .to_owned();
     let kinds: BTreeMap<_, _> =
-        KINDS.iter().map(|known| ((known.api_version, known.kind), (known.record)(&types))).collect();
+        KINDS.iter().map(|kind| ((kind.api_version, kind.kind), (kind.record)(&types))).collect();
     for ((api_version, kind), name) in kinds {
         writeln!(text, "={api_version} {kind} {name}").unwrap();
     }
@@ -98,22 +99,23 @@ fn table() -> String {
 }
 
 #[test]
-fn the_table_says_what_the_types_read() {
+fn the_schema_table_matches_k8s_openapi() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../src/k8s/schema/types.txt");
     let expected = table();
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(path, &expected).unwrap();
     }
-    let found = std::fs::read_to_string(path).unwrap_or_default();
-    let differs = found.lines().zip(expected.lines()).find(|(found, expected)| found != expected);
-    assert!(found == expected, "{path} is old, first at {differs:?}; RMQ_BLESS=1 writes it anew");
+    let actual = std::fs::read_to_string(path).unwrap_or_default();
+    let differs = actual.lines().zip(expected.lines()).find(|(actual, expected)| actual != expected);
+    assert!(actual == expected, "{path} is out of date, first at {differs:?}; RMQ_BLESS=1 updates it");
 }
 
 #[test]
-fn every_kind_is_known_and_sees_strangers() {
-    for Known { api_version, kind, .. } in KINDS {
+fn every_kind_reports_unknown_fields() {
+    for SupportedKind { api_version, kind, .. } in KINDS {
         let object = serde_json::json!({"apiVersion": api_version, "kind": kind, "metadata": null, "stranger": 1});
-        let findings: Vec<_> = judge::ours(&object).iter().map(|found| found.message.clone()).collect();
+        let findings: Vec<_> =
+            differential::check_schema(&object).iter().map(|diagnostic| diagnostic.message.clone()).collect();
         assert_eq!(findings, [format!("unknown field `stranger` in {kind}")], "{api_version}");
     }
 }

@@ -1,9 +1,9 @@
-//! Lists of objects merge by the keys that the types of Kubernetes have.
+//! Strategic merge patches merge lists by the same keys as the Kubernetes types do.
 
 use rmq::yaml::Node;
 
-/// What `k8s-openapi` makes of the same patch.
-fn judge(object: &str, patch: &str) -> serde_json::Value {
+/// Applies the patch with `DeepMerge` of `k8s-openapi`.
+fn merge_with_k8s_openapi(object: &str, patch: &str) -> serde_json::Value {
     use k8s_openapi::DeepMerge;
     use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Service};
 
@@ -18,7 +18,7 @@ fn judge(object: &str, patch: &str) -> serde_json::Value {
     if object.contains("StatefulSet") { merged::<StatefulSet>(object, patch) } else { merged::<Service>(object, patch) }
 }
 
-fn ours(object: &str, patch: &str) -> serde_json::Value {
+fn merge_with_rmq(object: &str, patch: &str) -> serde_json::Value {
     let patch: serde_json::Value = serde_json::from_str(patch).unwrap();
     let list = serde_json::json!([{"target": {"name": "x"}, "strategic": patch}]);
     let patches = rmq::k8s::patch::read(Some(&serde_json::from_value(list).unwrap())).value.unwrap();
@@ -26,19 +26,19 @@ fn ours(object: &str, patch: &str) -> serde_json::Value {
     serde_json::to_value(patches.first().unwrap().apply(&object, "x").value.unwrap()).unwrap()
 }
 
-/// The order of lists is that of `kubectl`; the types know another.
-fn sorted(value: &mut serde_json::Value) {
+/// Sorts all lists. rmq orders merged lists as `kubectl` does, and `k8s-openapi` differently.
+fn sort_lists(value: &mut serde_json::Value) {
     match value {
         serde_json::Value::Array(items) => {
-            items.iter_mut().for_each(sorted);
+            items.iter_mut().for_each(sort_lists);
             items.sort_by_key(ToString::to_string);
         }
-        serde_json::Value::Object(fields) => fields.values_mut().for_each(sorted),
+        serde_json::Value::Object(fields) => fields.values_mut().for_each(sort_lists),
         _ => {}
     }
 }
 
-/// Every list that has a key, with two items that differ in it, and every list beside them that has none.
+/// Covers every list with a merge key, using two items that differ in that key, and the sibling lists without one.
 #[test]
 fn lists_merge_by_the_keys_of_the_kubernetes_api() {
     let container = r#"{"name":"a","args":["x"],"command":["x"],"env":[{"name":"a","value":"1"}],
@@ -65,10 +65,10 @@ fn lists_merge_by_the_keys_of_the_kubernetes_api() {
             [(r#":"a""#, r#":"b""#), ("10.0.0.1", "10.0.0.2"), (":1,", ":2,"), ("/a", "/b"), ("[\"x\"]", "[\"y\"]")]
         {
             let patch = object.replace(from, to);
-            let (mut ours, mut judge) = (ours(object, &patch), judge(object, &patch));
-            sorted(&mut ours);
-            sorted(&mut judge);
-            assert_eq!(ours, judge, "{from} -> {to}");
+            let (mut actual, mut expected) = (merge_with_rmq(object, &patch), merge_with_k8s_openapi(object, &patch));
+            sort_lists(&mut actual);
+            sort_lists(&mut expected);
+            assert_eq!(actual, expected, "{from} -> {to}");
         }
     }
 }

@@ -1,0 +1,203 @@
+//! Concurrent, killed and failing runs: each file has its old or its new content, and I/O errors are reported.
+
+use std::collections::BTreeMap;
+use std::fs;
+#[cfg(unix)]
+use std::path::Path;
+#[cfg(unix)]
+use std::process::{Command, Stdio};
+use std::thread;
+
+use support::TempDir;
+
+use crate::rmq;
+
+/// File contents by name.
+type Files = BTreeMap<String, String>;
+
+/// Two commands that write the same file names with different contents.
+const FIRST: [&str; 4] = ["render", "-n", "one", "--output-dir"];
+const SECOND: [&str; 4] = ["render", "-n", "other", "--output-dir"];
+
+fn files(dir: &TempDir, subdir: &str) -> Files {
+    dir.list(subdir).into_iter().map(|name| (name.clone(), dir.read(&format!("{subdir}/{name}")))).collect()
+}
+
+/// Runs both commands, each into its own directory, and returns the files of each.
+fn render_both(dir: &TempDir, more: &[&str]) -> (Files, Files) {
+    let [first, second] = [(FIRST, "one"), (SECOND, "other")].map(|(call, name)| {
+        rmq([&call[..], &[name], more].concat()).current_dir(dir.path()).run().success();
+        files(dir, name)
+    });
+    assert!(
+        first.len() > 9 && first.keys().eq(second.keys()) && first.iter().all(|(name, text)| second[name] != *text)
+    );
+    (first, second)
+}
+
+fn assert_complete(actual: &Files, (first, second): &(Files, Files), context: &str) {
+    assert!(actual.keys().eq(first.keys()), "{context}: expected {:?}, found {:?}", first.keys(), actual.keys());
+    for (name, text) in actual {
+        assert!(*text == first[name] || *text == second[name], "{context}: {name} matches neither command's output");
+    }
+}
+
+#[test]
+fn concurrent_runs_in_one_directory_leave_complete_files() {
+    let dir = TempDir::new();
+    let expected = render_both(&dir, &[]);
+    for round in 0..12 {
+        thread::scope(|scope| {
+            for call in [FIRST, SECOND, FIRST] {
+                let args = [&call[..], &["out"]].concat();
+                let dir = &dir;
+                scope.spawn(move || rmq(args).current_dir(dir.path()).run().success());
+            }
+        });
+        assert_complete(&files(&dir, "out"), &expected, &format!("round {round}"));
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
+    use std::os::unix::fs::MetadataExt as _;
+    let many = ["--set", "broker.groups=30"];
+    let dir = TempDir::new();
+    let expected = render_both(&dir, &many);
+    let out = dir.path().join("one");
+    let inode = || fs::metadata(out.join("ServiceAccount-rocketmq.yaml")).map(|file| file.ino()).ok();
+    let is_temporary = |name: &String| name.ends_with(".rmq-part");
+    for round in 0..4 {
+        let (old, is_early) = (inode(), round % 2 == 0);
+        let args = [&SECOND[..], &["one"], &many].concat();
+        let mut command = Command::new(env!("CARGO_BIN_EXE_rmq"));
+        let mut run = command.args(args).current_dir(dir.path()).stderr(Stdio::null()).spawn().unwrap();
+        while run.try_wait().unwrap().is_none() {
+            // Kill alternately while the temporary files are written and while they are renamed.
+            let is_time = if is_early { dir.list("one").iter().any(is_temporary) } else { inode() != old };
+            if is_time {
+                run.kill().unwrap();
+            }
+        }
+        let remaining = files(&dir, "one").into_iter().filter(|(name, _)| !is_temporary(name)).collect();
+        assert_complete(&remaining, &expected, &format!("round {round}"));
+        rmq([&FIRST[..], &["one"], &many].concat()).current_dir(dir.path()).run().success();
+        assert!(files(&dir, "one") == expected.0, "round {round}");
+    }
+}
+
+#[test]
+fn temporary_files_of_older_versions_are_removed() {
+    let dir = TempDir::new();
+    fs::create_dir_all(dir.path().join("out/.folder.rmq-part")).unwrap();
+    let dir = dir
+        .with_file("out/.Service-a.yaml.rmq-part", "kind")
+        .with_file("out/.mine", "")
+        .with_file("out/a.rmq-part", "");
+    rmq([&FIRST[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    let others: Vec<String> = dir.list("out").into_iter().filter(|name| !name.contains("-rocketmq")).collect();
+    assert_eq!(others, [".folder.rmq-part", ".mine", "a.rmq-part"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_pipe_or_symlink_at_an_output_path_is_rejected_and_never_opened() {
+    let dir = TempDir::new();
+    rmq([&FIRST[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    let before = files(&dir, "out");
+    let occupied = dir.path().join("out/StatefulSet-rocketmq-broker.yaml");
+    fs::rename(&occupied, dir.path().join("moved")).unwrap();
+    let make_pipe = || assert!(Command::new("mkfifo").arg(&occupied).status().unwrap().success());
+    let make_link = || std::os::unix::fs::symlink("../moved", &occupied).unwrap();
+    for (make, reason) in [(&make_pipe as &dyn Fn(), "is not a regular file"), (&make_link, "is a link")] {
+        make();
+        let stderr = rmq([&SECOND[..], &["out"]].concat()).current_dir(dir.path()).run().failure();
+        assert!(
+            stderr.contains("StatefulSet-rocketmq-broker.yaml` is already there") && stderr.contains(reason),
+            "{stderr}"
+        );
+        // A cluster with another name writes into the same directory, which scans it for stale manifests.
+        rmq(["render", "b", "--output-dir", "out"]).current_dir(dir.path()).run().success();
+        fs::remove_file(&occupied).unwrap();
+    }
+    fs::rename(dir.path().join("moved"), &occupied).unwrap();
+    assert!(before.iter().all(|(name, text)| dir.read(&format!("out/{name}")) == *text));
+}
+
+#[test]
+fn only_one_of_two_concurrent_inits_creates_the_file() {
+    for _ in 0..20 {
+        let dir = TempDir::new();
+        let init = || rmq(["init", "-q", "values.yaml"]).current_dir(dir.path()).run();
+        let codes = thread::scope(|scope| [scope.spawn(init), scope.spawn(init)].map(|run| run.join().unwrap().code));
+        assert!(codes == [0, 2] || codes == [2, 0], "{codes:?}");
+        assert_eq!(dir.list(""), ["values.yaml"]);
+        assert_eq!(dir.read("values.yaml"), rmq(["init", "-q"]).run().success());
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn an_overwritten_file_keeps_its_permissions_and_a_symlink_its_target() {
+    use std::os::unix::fs::{PermissionsExt as _, symlink};
+    let dir =
+        TempDir::new().with_file("values.yaml", "old").with_file("far.yaml", "old").with_file("closed.yaml", "old");
+    let set = |name: &str, mode| fs::set_permissions(dir.path().join(name), fs::Permissions::from_mode(mode)).unwrap();
+    set("values.yaml", 0o600);
+    symlink("far.yaml", dir.path().join("link.yaml")).unwrap();
+    for name in ["values.yaml", "link.yaml"] {
+        rmq(["init", "-q", "--force", name]).current_dir(dir.path()).run().success();
+    }
+    let mode = fs::metadata(dir.path().join("values.yaml")).unwrap().permissions().mode();
+    let head = "# rmq render -f link.yaml | ";
+    assert!(mode & 0o777 == 0o600 && dir.read("far.yaml").starts_with(head), "{}", dir.read("far.yaml"));
+    assert!(fs::symlink_metadata(dir.path().join("link.yaml")).unwrap().is_symlink());
+}
+
+/// Runs a shell script in which `rmq` is the binary under test. Returns the exit code and stderr.
+#[cfg(unix)]
+fn shell(dir: &Path, script: &str) -> (i32, String) {
+    let script = format!("rmq() {{ \"$0\" \"$@\"; }}; {script}");
+    let mut command = Command::new("sh");
+    let output = command.args(["-c", &script, env!("CARGO_BIN_EXE_rmq")]).current_dir(dir).output().unwrap();
+    (output.status.code().unwrap(), String::from_utf8(output.stderr).unwrap())
+}
+
+/// The file size limit simulates a full disk: the first bytes can be written, the rest cannot.
+#[cfg(unix)]
+#[test]
+fn a_partial_write_changes_no_file() {
+    let dir = TempDir::new().with_file("old.yaml", "old");
+    rmq([&FIRST[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    let before = files(&dir, "out");
+    for (call, name) in [
+        ("rmq render -n other --output-dir out", "out/"),
+        ("rmq init -q new.yaml", "new.yaml"),
+        ("rmq init -q --force new.yaml", "new.yaml"),
+        ("rmq init -q --force old.yaml", "old.yaml"),
+    ] {
+        let (code, stderr) = shell(dir.path(), &format!("trap '' XFSZ; ulimit -f 1; {call}"));
+        assert!(code == 2 && stderr.contains(&format!("cannot write `{name}")), "{call}: {code} {stderr}");
+        assert!(files(&dir, "out") == before && dir.read("old.yaml") == "old", "{call}");
+        assert_eq!(dir.list(""), ["old.yaml", "out"], "{call}");
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn closed_stdin_or_stdout_is_an_error() {
+    let dir = TempDir::new();
+    for (script, stream) in [
+        ("rmq render >&-", "<stdout>"),
+        ("rmq --help >&-", "<stdout>"),
+        ("rmq render -f - <&-", "<stdin>"),
+        ("rmq post-render <&-", "<stdin>"),
+    ] {
+        let (code, stderr) = shell(dir.path(), script);
+        assert!(code == 2 && stderr.contains(&format!("`{stream}`: it is closed")), "{script}: {code} {stderr}");
+    }
+    for script in ["rmq render >/dev/null", "rmq render 1<>/dev/null", "rmq render <&-", "rmq render 2>&- | cat"] {
+        assert_eq!(shell(dir.path(), script).0, 0, "{script}");
+    }
+}

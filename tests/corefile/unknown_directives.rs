@@ -1,0 +1,55 @@
+//! Plugins and options that CoreDNS does not know. `cargo xtask test corefile-words` runs CoreDNS on the same cases.
+
+use std::collections::BTreeMap;
+
+use rmq::clients::coredns::Strategy;
+use rmq::clients::coredns::merge::Job;
+use rmq::diagnostic::{Diagnostic, Severity, code};
+use support::corefile::{cluster, run_job};
+
+use crate::merging::block;
+
+/// Returns the syntax findings, each with its line number.
+fn syntax_findings(corefile: &str) -> Vec<(usize, Diagnostic)> {
+    let report = run_job(&cluster("one", "mq.example"), corefile, Job::Put(Strategy::Zone));
+    assert!(report.value.is_some(), "{corefile}{:?}", report.diagnostics);
+    let findings = report.diagnostics.iter().filter(|finding| finding.code == code::COREFILE_SYNTAX).cloned();
+    let line = |finding: &Diagnostic| {
+        corefile.get(..finding.location.unwrap().span.range().start).unwrap().matches('\n').count() + 1
+    };
+    findings.map(|finding| (line(&finding), finding)).collect()
+}
+
+#[test]
+fn a_finding_is_on_the_line_where_coredns_fails() {
+    let cases: BTreeMap<String, Option<usize>> = serde_json::from_str(include_str!("words.json")).unwrap();
+    assert!(cases.len() >= 25 && cases.values().any(Option::is_none));
+    for (corefile, line) in &cases {
+        assert_eq!(syntax_findings(corefile).first().map(|(line, _)| *line), *line, "{corefile}");
+    }
+}
+
+#[test]
+fn findings_suggest_a_fix() {
+    for (inside, severity, message, help) in [
+        ("rewirte name a b", Severity::Warning, "no plugin `rewirte`", "did you mean `rewrite`?"),
+        ("proxy . 10.0.0.1", Severity::Warning, "CoreDNS 1.5.0 and later", "write `forward`"),
+        ("kubernetes a {\n upstream\n}", Severity::Warning, "option `upstream` in `kubernetes`", "take the line out"),
+        ("forward . a {\n max_fail 1\n}", Severity::Warning, "option `max_fail` in `forward`", "`max_fails`"),
+        // Plugins that distributions build in.
+        ("netbox {\n token x\n}", Severity::Info, "built with it", "leave it"),
+        ("kubernetai a {\n upstream\n}", Severity::Warning, "`kubernetai`", "Leave it only if"),
+    ] {
+        let findings = syntax_findings(&block(&format!("{inside}\n")));
+        let [(_, finding)] = findings.as_slice() else { panic!("{inside}: {findings:?}") };
+        assert_eq!(finding.severity, severity, "{inside}");
+        assert!(finding.message.contains(message), "{}", finding.message);
+        assert!(finding.help.as_ref().unwrap().contains(help), "{finding:?}");
+    }
+}
+
+#[test]
+fn remove_does_not_check_the_syntax() {
+    let report = run_job(&cluster("one", ""), &block("    rewirte name a b\n"), Job::Remove);
+    assert!(report.value.is_some() && report.diagnostics.iter().all(|finding| finding.code != code::COREFILE_SYNTAX));
+}

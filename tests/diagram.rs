@@ -1,0 +1,227 @@
+//! The SVG diagram of every example, of large clusters and of third-party manifests.
+
+#![expect(clippy::disallowed_methods, reason = "the examples are files")]
+#![expect(clippy::panic, reason = "tests fail by panicking")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
+
+use std::path::Path;
+
+use rmq::analysis::survival::{Loss, Setup, survive};
+use rmq::cluster::RequestedRelease;
+use rmq::cluster::model::Model;
+use rmq::diagnostic::source::Sources;
+use rmq::i18n::Language;
+use rmq::output::diagram::{Look, Picture, Width, svg};
+use rmq::pipeline;
+use rmq::values::Input;
+
+fn diagram(text: &str) -> Picture {
+    let mut sources = Sources::default();
+    let file = sources.add("values.yaml", text);
+    let report = pipeline::cluster(&sources, &[Input::File(file)], &RequestedRelease::default());
+    Picture::of(&report.value.unwrap_or_else(|| panic!("{:?}", report.diagnostics)), &report.diagnostics)
+}
+
+fn svg_variants(diagram: &Picture) -> Vec<String> {
+    let looks = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
+    looks.map(|(width, language)| svg(diagram, Look { width, language, is_alone: true })).collect()
+}
+
+/// Returns the attributes and the content of each `<text>` element.
+fn texts(image: &str) -> Vec<(&str, &str)> {
+    let elements = image.split("<text ").skip(1).filter_map(|rest| rest.split_once("</text>")?.0.split_once('>'));
+    elements.collect()
+}
+
+#[test]
+fn every_example_has_a_small_well_formed_diagram() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
+    for entry in std::fs::read_dir(dir).unwrap() {
+        let path = entry.unwrap().path();
+        let Ok(text) = std::fs::read_to_string(&path) else { continue };
+        for image in svg_variants(&diagram(&text)) {
+            let count = |part| image.matches(part).count();
+            assert!(image.len() < 12_000, "{}: {} bytes", path.display(), image.len());
+            assert_eq!((count("<g "), count("<text "), 1), (count("</g>"), count("</text>"), count("</svg>")));
+        }
+    }
+}
+
+#[test]
+fn the_diagram_of_a_large_cluster_stays_small() {
+    for values in ["broker: {groups: 100}", "broker: {groups: 1000, replicas: 9}", "namesrv: {replicas: 9}"] {
+        let diagram = diagram(values);
+        assert!(svg_variants(&diagram).iter().all(|image| image.len() < 20_000), "{values}");
+    }
+}
+
+#[test]
+fn the_description_states_which_clients_can_connect() {
+    let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
+    let by_name = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}}}");
+    let by_address = format!("{{{nodes}, external: {{type: nodePort}}, broker: {{persistence: {{type: local}}}}}}");
+    for (values, outside, inside) in [
+        ("", "Outside Kubernetes: closed", "In namespace default: works"),
+        (&by_name, "Outside Kubernetes: works once 3 names resolve", "In other namespaces: works once 3 names resolve"),
+        (&by_address, "Outside Kubernetes: works;", "In other namespaces: works"),
+        ("proxy: {enabled: true, service: NodePort, address: 10.0.0.9}", "Outside Kubernetes: works;", "works"),
+    ] {
+        let image = &svg_variants(&diagram(values))[0];
+        let (_, description) = image.split_once("<desc ").unwrap();
+        let (description, _) = description.split_once("</desc>").unwrap();
+        assert!(description.contains(outside) && description.contains(inside), "{values}: {description}");
+    }
+}
+
+#[test]
+fn the_replica_label_states_how_many_brokers_may_fail() {
+    for (values, expected) in [
+        ("", "3 message copies, one broker may fail"),
+        ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", "5 message copies, 2 brokers may fail"),
+        ("controller: {replicas: 1}", "3 message copies, no broker may fail"),
+        ("mode: replicated", "3 message copies, no failover"),
+        ("mode: standalone", "one message copy, no broker may fail"),
+    ] {
+        let image = &svg_variants(&diagram(values))[0];
+        assert!(texts(image).iter().any(|(_, text)| *text == expected), "{values}: {:?}", texts(image));
+    }
+}
+
+#[test]
+fn a_long_name_is_truncated() {
+    let name = "n".repeat(60);
+    let node = |digit: u8| format!("{{name: {name}{digit}, address: 10.0.0.{digit}}}");
+    let values = format!("nodes: [{}, {}, {}]", node(1), node(2), node(3));
+    for image in svg_variants(&diagram(&values)) {
+        assert!(texts(&image).iter().all(|(_, text)| !text.contains(&name)) && image.contains("nnn…"), "{image}");
+    }
+}
+
+/// Returns the diagram of manifests in English, 800 pixels wide.
+fn manifests_svg(manifests: &str) -> String {
+    let mut sources = Sources::default();
+    let file = sources.add("manifests.yaml", manifests);
+    let survey = pipeline::survey(&sources, &[file]).value.unwrap();
+    svg_variants(&Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults)).swap_remove(0)
+}
+
+/// Returns the distinct values of an attribute, sorted.
+fn values_of<'a>(image: &'a str, attribute: &str) -> Vec<&'a str> {
+    let prefix = format!("{attribute}=\"");
+    let mut values: Vec<&str> = image.split(&prefix).skip(1).filter_map(|rest| Some(rest.split_once('"')?.0)).collect();
+    values.sort_unstable();
+    values.dedup();
+    values
+}
+
+#[test]
+fn rendered_manifests_and_their_values_show_the_same_pods() {
+    for example in ["minimal", "by-address", "laptop", "two-groups", "proxies", "console"] {
+        let read = |path: String| std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
+        let from_manifests = manifests_svg(&read(format!("tests/data/golden/{example}.yaml")));
+        let from_values = svg_variants(&diagram(&read(format!("examples/{example}.yaml")))).swap_remove(0);
+        // The exporter is a Pod only in some versions, and the toolbox is not part of the cluster.
+        let pods =
+            |image| values_of(image, "data-pod").into_iter().filter(|pod| !pod.contains("toolbox")).map(str::to_owned);
+        assert_eq!(pods(&from_manifests).collect::<Vec<_>>(), pods(&from_values).collect::<Vec<_>>(), "{example}");
+        assert_eq!(from_manifests.contains("class=\"copies\""), from_values.contains("class=\"copies\""), "{example}");
+    }
+}
+
+#[test]
+fn a_finding_is_shown_on_the_affected_pods() {
+    let image = manifests_svg(include_str!("data/lint/addresses-inside.yaml"));
+    assert_eq!(values_of(&image, "data-pod"), ["broker-a-0", "broker-b-0", "dashboard"]);
+    assert!(image.contains("data-finding=\"RMQ510\" data-line=\"14\""), "{image}");
+    // The manifests do not show how clients connect, so no client is drawn.
+    assert!(!image.contains("data-from"));
+}
+
+#[test]
+fn a_finding_in_a_config_file_is_shown_only_on_the_pods_that_read_it() {
+    let image = manifests_svg(include_str!("data/lint/grown.yaml"));
+    // One ConfigMap holds the files of three controllers, the proxies and the dashboard.
+    let marks = |code: &str| image.matches(&format!("{code}: ")).count();
+    assert_eq!((marks("RMQ414"), marks("RMQ335")), (3, 1), "{image}");
+}
+
+#[test]
+fn a_box_has_one_badge_with_a_count_and_a_sidecar_has_no_box() {
+    let image = manifests_svg(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: broker}\nspec:\n  template:\n    spec:\n      containers:\n      \
+         - {name: broker, image: 'apache/rocketmq:latest', command: [sh, mqbroker]}\n      \
+         - {name: exporter, image: 'apache/rocketmq-exporter:0.0.2'}\n",
+    );
+    assert_eq!(image.matches("data-pod=").count(), 1, "{image}");
+    let [_, badge] = image.split("data-findings=\"").collect::<Vec<_>>()[..] else { panic!("{image}") };
+    let count = badge.split_once('"').unwrap().0.split(' ').count();
+    assert!(count > 1, "{image}");
+    assert_eq!(texts(badge)[0].1, count.to_string());
+}
+
+#[test]
+fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
+    let healthy = include_str!("data/lint/healthy.yaml");
+    assert!(manifests_svg(healthy).contains("class=\"good\" data-from"));
+    let unexposed = include_str!("data/lint/healthy-outside.yaml").replace(", nodePort: 30080", "");
+    assert!(manifests_svg(&unexposed).contains("the name servers are not open outside"));
+    let wrong_name_server =
+        include_str!("data/lint/healthy-outside.yaml").replace("namesrvAddr=", "namesrvAddr=10.0.0.1:9876,");
+    assert!(manifests_svg(&wrong_name_server).contains("does not work: RMQ203"));
+    assert!(!manifests_svg(include_str!("data/lint/grown.yaml")).contains("class=\"good\" data-from"));
+}
+
+#[test]
+fn a_failed_node_is_shown_with_all_its_pods_down() {
+    let diagram = diagram("");
+    let (failed, model) = (["node 2".to_owned()], model(""));
+    let outcome = survive(&model, &Loss::Named(failed.to_vec())).unwrap();
+    let image = svg_variants(&diagram.without(&failed, &model, Some(&outcome))).swap_remove(0);
+    let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
+    assert!(pods.iter().all(|pod| image.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{image}");
+    assert_eq!(image.matches("class=\"gone\"").count(), 4);
+    assert!(["goes on after 6 s, at most 20", "was master", "new master"].iter().all(|text| image.contains(text)));
+}
+
+#[test]
+fn the_diagram_quotes_only_a_measured_pause() {
+    for (values, pause) in [
+        ("", "goes on after 6 s, at most 20"),
+        ("broker: {coordinator: {enabled: false}}", "resumes after a pause"),
+        ("{mode: dledger, version: 4.9.7}", "resumes after a pause"),
+    ] {
+        let mut sources = Sources::default();
+        let input = Input::File(sources.add("values.yaml", values));
+        let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
+        let failed = ["node 2".to_owned()];
+        let assessment = Setup::from(&cluster).with_nodes(&failed).assess(&Loss::Named(failed.to_vec())).unwrap();
+        assert!(svg_variants(&diagram(values).after(&failed, Some(&assessment)))[0].contains(pause), "{values}");
+    }
+}
+
+fn model(text: &str) -> Model {
+    let mut sources = Sources::default();
+    let file = sources.add("values.yaml", text);
+    let report = pipeline::cluster(&sources, &[Input::File(file)], &RequestedRelease::default());
+    Model::from(&report.value.unwrap())
+}
+
+#[test]
+fn brokers_without_anti_affinity_are_drawn_on_one_node() {
+    let image = &svg_variants(&diagram("broker: {antiAffinity: none}"))[0];
+    assert_eq!(values_of(image, "data-node"), ["node 1"]);
+    assert!(values_of(image, "data-pod").contains(&"rocketmq-broker-2"));
+}
+
+#[test]
+fn clients_are_not_shown_as_working_without_evidence() {
+    let values = "patches: [{target: {kind: StatefulSet, component: namesrv}, strategic: {spec: {replicas: 0}}}]";
+    assert!(svg_variants(&diagram("{}"))[0].contains(": works"));
+    let unchecked = diagram(values);
+    assert!(svg_variants(&unchecked)[0].contains(": may work") && !svg_variants(&unchecked)[0].contains(": works"));
+    let mut sources = Sources::default();
+    let input = Input::File(sources.add("values.yaml", values));
+    let connectivity = pipeline::connectivity(&sources, &[input], &RequestedRelease::default()).value.unwrap();
+    let image = &svg_variants(&unchecked.checked(&connectivity))[0];
+    assert!(!image.contains("may work") && !image.contains(": works"), "{image}");
+}

@@ -1,0 +1,88 @@
+//! Properties that hold for any text and any cursor position.
+
+use super::path;
+use proptest::prelude::*;
+use rmq::values::editor;
+use rmq::yaml::{Node, Value, flag, whole};
+
+fn examples() -> Vec<String> {
+    let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
+    let mut paths: Vec<_> =
+        std::fs::read_dir(dir).expect("examples").map(|entry| entry.expect("an entry").path()).collect();
+    paths.sort();
+    let mut texts: Vec<String> = paths.iter().map(|path| std::fs::read_to_string(path).expect("an example")).collect();
+    texts.push(
+        "# 中文 🚀\r\nnodes:\r\n- {name: 甲, address: 10.0.0.1}\r\nbroker:\r\n  config:\r\n    键: 值\r\n".to_owned(),
+    );
+    texts
+}
+
+/// Requests completion and hover at an offset, and checks that the returned ranges are valid in the text.
+fn check_ranges(text: &str, offset: usize) {
+    let is_valid_offset = |at: usize| text.is_char_boundary(at) && at <= text.len();
+    if let Some(result) = editor::complete(text, offset) {
+        assert!(
+            is_valid_offset(result.range.start) && is_valid_offset(result.range.end) && result.range.start <= offset
+        );
+    }
+    if let Some(result) = editor::hover(text, offset) {
+        assert!(is_valid_offset(result.range.start) && is_valid_offset(result.range.end));
+    }
+}
+
+#[test]
+fn every_prefix_of_every_example_gives_valid_ranges() {
+    for text in examples() {
+        let boundaries = (0..=text.len()).filter(|at| text.is_char_boundary(*at));
+        for end in boundaries {
+            let typed = &text[..end];
+            check_ranges(typed, end);
+            check_ranges(typed, 0);
+            let _ = editor::given(typed);
+        }
+        for offset in (0..=text.len()).filter(|at| text.is_char_boundary(*at)) {
+            check_ranges(&text, offset);
+        }
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
+
+    /// A value set by the form is read back, comments are kept, and at most one existing line changes.
+    #[test]
+    fn an_edit_reads_back_and_touches_no_other_line(
+        example in 0..7_usize,
+        at in prop::sample::select(vec!["broker.replicas", "broker.config.flushDiskType", "console.enabled", "nodes.0.name", "timezone", "image.registry", "broker.jvm.heap"]),
+        input in "[a-z0-9:#'\"\\[{ -]{0,12}",
+    ) {
+        let text = &examples()[example];
+        let Ok(edits) = editor::edit(text, &path(at), Some(Node::generated(input.as_str()))) else {
+            // An edit may fail only for an item of a missing list, and these paths have none.
+            prop_assert!(false, "{at} of {text}");
+            return Ok(());
+        };
+        let after = rmq::yaml::edit::apply(text, &edits);
+        let given = editor::given(&after).expect("a readable text");
+        // A quoted number or boolean is coerced in a field of that type.
+        let read = match at {
+            "broker.replicas" => whole(&input).map(Value::from),
+            "console.enabled" => flag(&input).map(Value::from),
+            _ => None,
+        };
+        prop_assert_eq!(given.at(&path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
+        let comments = |text: &str| text.lines().filter(|line| line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
+        prop_assert_eq!(comments(&after), comments(text));
+        let lost = text.lines().filter(|line| !after.lines().any(|kept| kept == *line)).count();
+        prop_assert!(lost <= 1, "{lost} lines of {text} are lost in {after}");
+    }
+
+    #[test]
+    fn arbitrary_text_causes_no_panic(text in "\\PC{0,80}|([ a-z:\\-\n#{}]|中|🚀){0,60}", seed in 0..400_usize) {
+        let offset = (0..=seed.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
+        check_ranges(&text, offset);
+        let _ = editor::edit(&text, &path("broker.replicas"), Some(Node::generated(5)));
+        let _ = editor::edit(&text, &path("broker.replicas"), None);
+        let _ = editor::place(&text, &path("broker.replicas"));
+    }
+}

@@ -1,0 +1,57 @@
+//! `post-render` returns a result or an error, is idempotent, and keeps the bytes of unchanged documents.
+
+use rmq::diagnostic::{Diagnostics, code};
+use rmq::pipeline::PostRendered;
+use rmq::post_render::Config;
+use rmq::yaml::{self, edit};
+use support::post_render::{FAST, FULL, harden, images, output_text, report, run};
+use support::yaml_oracle::ParseResult;
+
+/// Checks the properties on a stream. The low bits of the first character select the passes: 1 images, 2 hardening.
+pub fn check(input: &str) {
+    let Some(first) = input.chars().next() else { return };
+    let stream = input.get(first.len_utf8()..).unwrap_or_default();
+    let config = config(u32::from(first));
+    let result = report(FAST, stream, &config);
+    check_findings(&result.diagnostics);
+    assert_eq!(result.value.is_none(), result.diagnostics.has_errors(), "{:?}", result.diagnostics);
+    let once = result.value.as_ref().map(|result| output_text(stream, result));
+    let full = run(FULL, stream, &config);
+    // The fast path passes a third-party stream with an invalid separator line through. Kubernetes rejects it later.
+    let is_passed_through = full.is_none() && once.as_deref() == Some(stream);
+    assert!(once == full || is_passed_through, "the fast path gives {once:?}, the full path {full:?}");
+    if let Some(result) = result.value {
+        check_edits(stream, &result);
+    }
+    if let Some(once) = once {
+        assert_eq!(run(FAST, &once, &config).as_ref(), Some(&once), "not idempotent");
+    }
+}
+
+fn config(bits: u32) -> Config {
+    let images = if bits & 1 == 1 { images().images } else { Config::default().images };
+    let harden = if bits & 2 == 2 { harden().harden } else { false };
+    // Only the fast path checks for an empty stream.
+    Config { images, harden, allow_empty: true, ..Config::default() }
+}
+
+/// Checks that no diagnostic reports a bug in `rmq` itself.
+fn check_findings(diagnostics: &Diagnostics) {
+    let defect = diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
+    assert!(defect.is_none(), "{defect:?}");
+}
+
+/// Checks that every edited document parses to a different value than before.
+fn check_edits(stream: &str, result: &PostRendered) {
+    for chunk in yaml::split(stream).unwrap_or_default() {
+        let range = chunk.whole.range();
+        let is_inside = |edit: &&edit::Edit| edit.0.start >= range.start && edit.0.end <= range.end;
+        let inside = result.edits.iter().filter(is_inside);
+        let moved: Vec<edit::Edit> =
+            inside.map(|(at, new)| (at.start - range.start..at.end - range.start, new.clone())).collect();
+        let before = stream.get(range).unwrap();
+        let after = edit::apply(before, &moved);
+        let is_changed = ParseResult::from_rmq(before).documents != ParseResult::from_rmq(&after).documents;
+        assert!(moved.is_empty() || is_changed, "{moved:?} change nothing in {before:?}");
+    }
+}

@@ -1,0 +1,64 @@
+//! Differential test of rmq's YAML parser against Kubernetes' parser.
+
+use rmq::diagnostic::code;
+use rmq::diagnostic::source::Sources;
+use rmq::yaml::{self, Duplicates};
+use serde_json::Value;
+use support::yaml_oracle::{Deviation, ParseResult, difference};
+
+/// The errors with which rmq may reject ordinary YAML that Kubernetes accepts.
+const ALLOWED_ERRORS: &[&str] = &[
+    // `|#`
+    "comments must be separated from other tokens by whitespace",
+    // A `|` or `>` in the column of its key.
+    "this line is no `key: value` pair",
+    // The key appears again later, and Kubernetes uses only the last value.
+    "Kubernetes has no value for infinity or `.nan`",
+    // A line indented less than all before it: Kubernetes stops there and silently drops the rest.
+    "text follows the closing quote",
+];
+
+/// Checks that rmq never parses a stream to other values than `go-oracle` did.
+///
+/// rmq must also accept objects in ordinary YAML. tests/yaml/reading.rs lists the other cases where it is stricter.
+pub fn check(text: &str, oracle_output: &str) {
+    let (ours, theirs) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
+    let are_objects = theirs.documents.iter().all(|document| document.starts_with('{'));
+    let mismatch = match difference(&ours, &theirs) {
+        // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
+        Some(Err(_)) if has_duplicates(text) => return,
+        // The result has a number that `serde_json` cannot represent.
+        Some(Err(_)) if theirs.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) => {
+            return;
+        }
+        // `0.0` and `-0.0` are one key in YAML, but two in JSON.
+        Some(Err(_)) if ours.documents.iter().any(|document| document.contains("\"-0\":")) => return,
+        // After JSON objects, Kubernetes parses `00` as two numbers. Neither is an object, so no cluster accepts them.
+        Some(Err(_)) if !are_objects && text.trim_start().starts_with('{') => return,
+        Some(Err(message)) => message,
+        Some(Ok(Deviation::Strict)) if are_objects && is_ordinary(text) && !is_allowed_error(&ours) => "rejected",
+        _ => return,
+    };
+    panic!("{mismatch}: {text:?}\n  ours   {ours:?}\n  theirs {theirs:?}");
+}
+
+fn has_duplicates(text: &str) -> bool {
+    // `Duplicates::Refuse` also rejects Unicode line breaks, so replace them first.
+    let text = &text.replace(['\u{85}', '\u{2028}', '\u{2029}'], "\n");
+    let source = Sources::new().add("stream", text);
+    let mut chunks = yaml::split(text).unwrap_or_default().into_iter();
+    chunks.any(|chunk| {
+        let errors = yaml::parse(source, text, chunk.content, Duplicates::Refuse).err();
+        errors.is_some_and(|errors| errors.iter().any(|error| error.code == code::DUPLICATE_KEY))
+    })
+}
+
+/// Returns true for a text without brackets, anchors, tags, escapes, directives and `...`.
+fn is_ordinary(text: &str) -> bool {
+    let is_special = |ch: char| ch != '\n' && !(' '..='~').contains(&ch) || "[]{}&!%\\".contains(ch);
+    !text.contains(is_special) && !text.contains("...")
+}
+
+fn is_allowed_error(result: &ParseResult) -> bool {
+    result.error.iter().any(|reason| ALLOWED_ERRORS.iter().any(|known| reason.starts_with(known)))
+}

@@ -1,0 +1,90 @@
+//! Rendering gives manifests or located errors, and no string in the values can inject YAML structure.
+
+use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::{Sources, Span};
+use rmq::diagnostic::{Diagnostic, Report, Severity, code};
+use rmq::output::concise;
+use rmq::pipeline::{self, Manifests};
+use rmq::render::Rendered;
+use rmq::values::Input;
+use rmq::yaml::{self, Duplicates, Entry, Mapping, Node, Value, write};
+
+/// Checks the properties on a values file.
+pub fn check(text: &str) {
+    let Some(manifests) = render(text) else { return };
+    let node = document(text);
+    let again = render(&write::document(&node));
+    assert!(
+        again.is_some_and(|again| again.objects == manifests.objects),
+        "the reserialized values render other manifests"
+    );
+    let objects = manifests.objects.iter().map(read).collect::<Vec<_>>();
+    let Some(safe) = render(&write::document(&sanitize(&node))) else { return };
+    for (object, safe) in objects.iter().zip(safe.objects.iter().map(read)) {
+        assert!(has_same_shape(object, &safe), "a string injected structure:\n{}", write::document(object));
+    }
+}
+
+/// Returns the first non-null document of the values.
+fn document(text: &str) -> Node {
+    let source = Sources::new().add("values.yaml", text);
+    let chunks = yaml::split(text).unwrap().into_iter();
+    let mut nodes = chunks.map(|chunk| yaml::parse(source, text, chunk.content, Duplicates::Refuse).unwrap());
+    nodes.find(|node| node.value != Value::Null).unwrap_or(Node::generated(Value::Null))
+}
+
+fn render(text: &str) -> Option<Manifests> {
+    let mut sources = Sources::new();
+    let input = Input::File(sources.add("values.yaml", text));
+    let Report { value, diagnostics } = pipeline::render(&sources, &[input], &RequestedRelease::default(), &[]);
+    assert_eq!(value.is_none(), diagnostics.has_errors(), "{diagnostics:?}");
+    assert_eq!(concise::lines(&sources, &diagnostics).lines().count(), diagnostics.iter().count());
+    diagnostics.iter().for_each(|diagnostic| check_finding(&sources, diagnostic));
+    value
+}
+
+fn check_finding(sources: &Sources, diagnostic: &Diagnostic) {
+    assert_ne!(diagnostic.code, code::TEMPLATE_FAILURE, "{diagnostic:?}");
+    let has_location = diagnostic.location.is_some_and(|location| sources.slice(location).is_some());
+    assert!(has_location || diagnostic.severity != Severity::Error, "no location: {diagnostic:?}");
+}
+
+fn read(object: &Rendered) -> Node {
+    let source = Sources::new().add("object.yaml", object.text.as_str());
+    yaml::parse(source, &object.text, Span::new(0, object.text.len()), Duplicates::Refuse)
+        .unwrap_or_else(|errors| panic!("{errors:?} in\n{}", object.text))
+}
+
+/// Returns the values with every string that has special characters (YAML, shell, properties) made alphanumeric.
+fn sanitize(node: &Node) -> Node {
+    let entry = |entry: &Entry| Entry { value: sanitize(&entry.value), ..entry.clone() };
+    Node::generated(match &node.value {
+        Value::String(text) if text.contains(is_special) => text.replace(|ch: char| !ch.is_alphanumeric(), "x").into(),
+        Value::Sequence(items) => items.iter().map(sanitize).collect::<Vec<_>>().into(),
+        Value::Mapping(mapping) => {
+            let mut safe = Mapping::new();
+            mapping.iter().for_each(|item| safe.insert(entry(item)));
+            safe.into()
+        }
+        right => right.clone(),
+    })
+}
+
+fn is_special(character: char) -> bool {
+    character.is_whitespace() || character.is_control() || "\"'`\\{}[]#&*!|>%@?,$<;()".contains(character)
+}
+
+/// Returns whether both nodes have the same keys, list lengths and types.
+fn has_same_shape(left: &Node, right: &Node) -> bool {
+    match (&left.value, &right.value) {
+        (Value::Mapping(left), Value::Mapping(right)) => {
+            let mut pairs = left.iter().zip(right.iter());
+            left.len() == right.len()
+                && pairs.all(|(left, right)| left.key == right.key && has_same_shape(&left.value, &right.value))
+        }
+        (Value::Sequence(left), Value::Sequence(right)) => {
+            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| has_same_shape(left, right))
+        }
+        (left, right) => std::mem::discriminant(left) == std::mem::discriminant(right),
+    }
+}

@@ -1,0 +1,48 @@
+//! docs/harden.md: each pass changes the example exactly as the diff in its section shows.
+
+use std::path::Path;
+
+use rmq::post_render;
+
+use crate::run::{assert_matches_schema, pass};
+
+fn read(path: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+/// Returns the code blocks that start with this fence.
+fn blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
+    text.split(fence).skip(1).map(|part| part.split("```").next().unwrap()).collect()
+}
+
+/// Returns the last stream that a text shows. A block that begins with `---` continues the one before it.
+fn last_stream(text: &str) -> String {
+    let next = |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
+    blocks(text, "```yaml\n").into_iter().fold(String::new(), next)
+}
+
+/// Returns the lines of a stream, and those of a diff that have this sign, sorted.
+fn lines_with<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a str> {
+    let mut lines: Vec<&str> = stream.lines().chain(diff.lines().filter_map(|line| line.strip_prefix(sign))).collect();
+    lines.sort_unstable();
+    lines
+}
+
+#[test]
+fn every_hardening_pass_has_a_section_with_a_correct_example() {
+    for path in ["docs/harden.md", "docs/zh/harden.md"] {
+        let page = read(path);
+        for name in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()).map(|entry| entry.name) {
+            let (above, below) =
+                page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));
+            let section = below.split("\n##").next().unwrap();
+            let [diff] = blocks(section, "```diff\n")[..] else { panic!("{path}: {name} needs one diff") };
+            let before = last_stream(&format!("{above}{section}"));
+            let output = pass(name, &before);
+            assert_ne!(output.text, before, "{path}: {name}\n{}", output.report);
+            assert_eq!(lines_with(&output.text, diff, '-'), lines_with(&before, diff, '+'), "{path}: {name}");
+            assert_matches_schema(name, &output.text);
+        }
+    }
+}

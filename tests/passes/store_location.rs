@@ -1,0 +1,103 @@
+//! Hardening restarts a broker only if its store is known to be on a volume. An unused config file is no evidence.
+
+use crate::run::harden;
+
+/// Returns a broker with a volume at /data, and a ConfigMap at /config that sets the store path to /data.
+fn stream(image: &str, command: &str, more: &str) -> String {
+    format!(
+        "apiVersion: v1
+kind: ConfigMap
+metadata: {{name: b, namespace: mq}}
+data:
+  broker.conf: |
+    brokerClusterName=c
+    brokerName=a
+    storePathRootDir=/data
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{name: b, namespace: mq}}
+spec:
+  serviceName: b
+  replicas: 1
+  selector: {{matchLabels: {{app: b}}}}
+  template:
+    metadata: {{labels: {{app: b}}}}
+    spec:
+      containers:
+      - name: broker
+        image: {image}
+        command: {command}
+        env: [{{name: JAVA_OPT_EXT, value: -Xms1g -Xmx1g}}]
+        volumeMounts:
+        - {{name: conf, mountPath: /config}}
+        - {{name: data, mountPath: /data}}
+{more}      volumes:
+      - {{name: conf, configMap: {{name: b}}}}
+      - {{name: made, emptyDir: {{}}}}
+  volumeClaimTemplates:
+  - metadata: {{name: data}}
+    spec: {{accessModes: [ReadWriteOnce], resources: {{requests: {{storage: 1Gi}}}}}}
+"
+    )
+}
+
+const OFFICIAL: &str = "apache/rocketmq:5.3.0";
+
+#[test]
+fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
+    let in_no_volume = "/home/rocketmq/store/commitlog lies in no volume";
+    let unproven = "nothing says that its store lies in a volume";
+    let elsewhere =
+        "        - {name: conf, mountPath: /home/rocketmq/rocketmq-4.9.7/conf/broker.conf, subPath: broker.conf}\n";
+    for (image, command, more, reason) in [
+        (OFFICIAL, "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
+        (
+            OFFICIAL,
+            "[sh, -c, 'cd /tmp; exec $ROCKETMQ_HOME/bin/mqbroker -c $ROCKETMQ_HOME/conf/broker.conf']",
+            "",
+            in_no_volume,
+        ),
+        (OFFICIAL, "[sh, mqbroker, -c, ../conf/broker.conf]", elsewhere, in_no_volume),
+        (OFFICIAL, "[sh, mqbroker, -c, /opt/broker.conf]", "", unproven),
+        (OFFICIAL, "[sh, mqbroker]", "", in_no_volume),
+        ("apache/rocketmq:latest", "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
+        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, ../conf/broker.conf]", "", unproven),
+        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker]", "", unproven),
+        ("registry.example/mq/rocketmq:5.3.0", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]", "", in_no_volume),
+    ] {
+        let stream = stream(image, command, more);
+        let output = harden(&stream);
+        assert_eq!(output.text, stream, "{command}: {}", output.report);
+        let first = output.report.lines().next().unwrap();
+        let expected = "not restarted: StatefulSet mq/b: a restart can cost its messages: ";
+        assert!(first.starts_with(expected) && first.contains(reason), "{image} {command}: {first}");
+    }
+}
+
+#[test]
+fn a_broker_that_reads_the_mounted_config_is_hardened() {
+    let generated = "        - {name: made, mountPath: /run/mq}\n";
+    for (image, command, more) in [
+        (OFFICIAL, "[sh, mqbroker, -c, /config/broker.conf]", ""),
+        (OFFICIAL, "[sh, -c, 'cp /config/broker.conf ../conf/ && exec ./mqbroker -c ../conf/broker.conf']", ""),
+        (OFFICIAL, "[sh, -c, 'sh /config/start.sh; exec ./mqbroker -c /run/mq/broker.conf']", generated),
+        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, /config/broker.conf]", ""),
+    ] {
+        let output = harden(&stream(image, command, more));
+        assert!(output.text.contains("seccompProfile"), "{command}: {}", output.report);
+        assert!(!output.report.contains("not restarted"), "{command}: {}", output.report);
+    }
+}
+
+#[test]
+fn a_file_in_binary_data_is_read() {
+    let plain = stream(OFFICIAL, "[sh, mqbroker, -c, /config/broker.conf]", "");
+    // The same three lines, after a comment in GBK.
+    let binary = "binaryData:\n  broker.conf: IyC08w0KYnJva2VyQ2x1c3Rlck5hbWU9Yw0KYnJva2VyTmFtZT1hDQpzdG9yZVBhdGhSb290RGlyPS9kYXRhDQo=\n---\n";
+    let (_, rest) = plain.split_once("---\n").unwrap();
+    let output =
+        harden(&format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: b, namespace: mq}}\n{binary}{rest}"));
+    assert!(output.text.contains("seccompProfile") && output.text.contains(binary), "{}", output.report);
+    assert!(!output.report.contains("not restarted"), "{}", output.report);
+}

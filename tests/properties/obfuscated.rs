@@ -1,0 +1,43 @@
+//! RocketMQ components that a substring search misses. The fast path must still detect that it has to parse them.
+
+use crate::{FAST, FULL, harden, run};
+
+/// Returns a Deployment with one container, given as a flow mapping. Its store is on a PVC.
+fn deployment(container: &str) -> String {
+    let mounts = "{volumeMounts: [{name: c, mountPath: /c}, {name: store, mountPath: /home/rocketmq/store}], ";
+    let container = container.replacen('{', mounts, 1);
+    format!(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: a}}\nspec:\n  selector: {{matchLabels: {{a: b}}}}\n  \
+         template:\n    metadata: {{labels: {{a: b}}}}\n    spec:\n      volumes:\n      \
+         - {{name: c, configMap: {{name: c}}}}\n      - {{name: store, persistentVolumeClaim: {{claimName: a}}}}\n      \
+         containers:\n      - {container}\n"
+    )
+}
+
+#[test]
+fn no_spelling_hides_a_component_from_the_fast_path() {
+    let settings = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  a: |\n    ";
+    let mounting = deployment("{name: broker, image: a}");
+    for stream in [
+        deployment("{name: a, image: a, command: [sh, -c, 'm\"\"qbroker']}"),
+        deployment("{name: a, image: a, command: [sh, -c, 'm\\qbroker']}"),
+        deployment("{name: a, image: a, command: [sh, -c, 'mq\"broker\"']}"),
+        deployment("{name: a, image: a, command: [sh, -c, \"cd /a\\nmqbroker\"]}"),
+        deployment("{name: a, image: a, command: [\"\\x2fmqbroker\"]}"),
+        deployment("{name: a, image: a, command: [\"mqbr\\u006fker\"]}"),
+        deployment("{name: a, image: a, command: [\"m\\\n          qbroker\"]}"),
+        deployment("{name: a, image: a, command: [$(A)broker], env: [{name: A, value: mq}]}"),
+        deployment("{name: a, image: a, command: [m$(A)], env: [{name: A, value: qbroker}]}"),
+        deployment("{name: a, image: a, command: [$(A)qbroker], env: [{name: A, value: m}]}"),
+        deployment("{name: a, image: a, command: [$(A)$(B)broker], env: [{name: A, value: m}, {name: B, value: q}]}"),
+        deployment("{name: a, image: a, command: [!!binary bXFicm9rZXI=]}"),
+        deployment("{name: a, image: a, command: [!!%62inary bXFicm9rZXI=]}"),
+        deployment("{name: a, image: a, command: [!<tag:yaml.org,2002:binary> bXFicm9rZXI=]}"),
+        format!("{mounting}{settings}brokerName=a\n    brokerId=0\n"),
+        format!("{mounting}{settings}deleteWhen=04\n    slaveReadEnable=true\n"),
+    ] {
+        let full = run(FULL, &stream, &harden());
+        assert!(full.as_ref() != Some(&stream), "nothing is found in {stream}");
+        assert_eq!(run(FAST, &stream, &harden()), full, "{stream}");
+    }
+}

@@ -1,0 +1,68 @@
+//! Every rationale refers to a field or line that exists in the rendered manifests.
+
+#![allow(clippy::disallowed_methods, reason = "tests do I/O")]
+#![allow(clippy::unwrap_used, clippy::string_slice, reason = "tests fail by panicking")]
+
+use std::collections::BTreeSet;
+
+use rmq::analysis::lint::checks;
+use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::source::Sources;
+use rmq::pipeline;
+use rmq::render::Rendered;
+use rmq::render::rationale::{self, At};
+use rmq::values::Input;
+
+/// Returns every object of every example, the smoke test too.
+fn objects() -> Vec<Rendered> {
+    let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
+    let mut objects = Vec::new();
+    for entry in std::fs::read_dir(dir).unwrap() {
+        let mut sources = Sources::new();
+        let file = sources.add("values.yaml", std::fs::read_to_string(entry.unwrap().path()).unwrap());
+        for only in [&[][..], &["smoke-test".to_owned()]] {
+            let release = RequestedRelease::default();
+            objects.extend(pipeline::render(&sources, &[Input::File(file)], &release, only).value.unwrap().objects);
+        }
+    }
+    objects
+}
+
+#[test]
+fn every_rationale_matches_an_object_of_its_template() {
+    let objects = objects();
+    let templates: BTreeSet<&str> = objects.iter().map(|object| object.template).collect();
+    for template in templates {
+        let of_template: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
+        let matched_at: Vec<At> =
+            of_template.iter().flat_map(|object| rationale::of(object)).map(|matched| matched.reason.at).collect();
+        let all = rationale::all(template);
+        assert!(!all.is_empty(), "{template} has no reason");
+        for reason in all {
+            assert!(matched_at.contains(&reason.at), "{template}: no {:?} in any example", reason.at);
+        }
+    }
+}
+
+#[test]
+fn a_rationale_points_at_its_key() {
+    for object in objects() {
+        let all = rationale::of(&object);
+        assert!(all.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
+        for matched in all {
+            let text = &object.text[matched.range.clone()];
+            let (At::Field(at) | At::Line(at)) = matched.reason.at;
+            assert!(at.trim_end_matches(']').ends_with(text) || text.starts_with(at), "{at}: {text}");
+        }
+    }
+}
+
+#[test]
+fn every_rationale_is_in_both_languages_and_its_rule_exists() {
+    let templates: BTreeSet<&str> = objects().iter().map(|object| object.template).collect();
+    for reason in templates.into_iter().flat_map(rationale::all) {
+        assert!(reason.text.ends_with('.') && reason.text_zh.ends_with('。'), "{reason:?}");
+        let is_rule = |rule: &str| checks::ALL.iter().any(|check| check.code.to_string() == rule);
+        assert!(reason.rule.is_none_or(is_rule), "{reason:?}");
+    }
+}

@@ -1,0 +1,143 @@
+//! Round trip: discovery on rendered manifests finds the cluster that the values describe.
+
+#![expect(clippy::disallowed_methods, reason = "tests do I/O")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
+
+use std::path::Path;
+
+use rmq::cluster::Role;
+use rmq::cluster::recognise::{Config, Finder, Found, Image, Listener, Part, Workload};
+use rmq::cluster::{BrokerGroup, Cluster, Member, Metrics, Replication, RequestedRelease};
+use rmq::diagnostic::source::Sources;
+use rmq::k8s::documents;
+use rmq::output::manifest;
+use rmq::pipeline;
+use rmq::values::{Exposure, Input};
+
+struct Example {
+    name: String,
+    cluster: Cluster,
+    inventory: Found,
+}
+
+fn examples() -> Vec<Example> {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
+    let mut paths: Vec<_> = std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    paths.iter().map(|path| example(path)).collect()
+}
+
+fn example(path: &Path) -> Example {
+    let mut sources = Sources::new();
+    let input = [Input::File(sources.add("values.yaml", std::fs::read_to_string(path).unwrap()))];
+    let release = RequestedRelease::default();
+    let cluster = pipeline::cluster(&sources, &input, &release).value.unwrap();
+    let manifests = pipeline::render(&sources, &input, &release, &[]).value.unwrap();
+    let name = path.file_stem().unwrap().to_str().unwrap().to_owned();
+    Example { name, cluster, inventory: discover(&manifest::yaml(&manifests.objects)) }
+}
+
+fn discover(stream: &str) -> Found {
+    let documents = documents::split(Sources::new().add("stream", stream), stream).unwrap();
+    let mut finder = Finder::default();
+    for (number, document) in documents.iter().enumerate() {
+        let node = document.read().unwrap();
+        finder.look(number, document, &node);
+    }
+    finder.finish(&mut |number| documents.get(number)?.read().ok())
+}
+
+impl Example {
+    fn components(&self, role: Role) -> Vec<(&Part, &Workload)> {
+        let components = self.inventory.parts.iter().filter(|component| component.role == role);
+        components.map(|component| (component, self.inventory.workload(component).unwrap())).collect()
+    }
+
+    fn brokers(&self, group: &BrokerGroup) -> (&Part, &Workload) {
+        let mut brokers = self.components(Role::Broker).into_iter();
+        brokers.find(|(_, workload)| workload.identity.name == group.stateful_set).unwrap()
+    }
+
+    fn setting(&self, component: &Part, member: &Member, key: &str) -> String {
+        let value = self.inventory.pod_setting(component, member.ordinal, key);
+        value.unwrap_or_else(|| format!("{}: no {key} of {}", self.name, member.pod))
+    }
+}
+
+#[test]
+fn every_component_is_discovered_once() {
+    for example in examples() {
+        let (cluster, name) = (&example.cluster, &example.name);
+        assert_eq!(example.components(Role::NameServer).len(), 1, "{name}");
+        assert_eq!(example.components(Role::Broker).len(), cluster.groups.len(), "{name}");
+        assert_eq!(example.components(Role::Console).len(), usize::from(cluster.console.is_some()), "{name}");
+        let exporters = usize::from(matches!(cluster.metrics, Metrics::Exporter(_)));
+        assert_eq!(example.components(Role::Exporter).len(), exporters, "{name}");
+        let has_dedicated = cluster.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some());
+        assert_eq!(example.components(Role::Controller).len(), usize::from(has_dedicated), "{name}");
+        assert_eq!(example.components(Role::Proxy).len(), usize::from(cluster.proxies.is_some()), "{name}");
+        assert!(example.inventory.unsure.is_empty(), "{name}: {:?}", example.inventory.unsure);
+        for component in example.inventory.parts.iter().filter(|component| component.role <= Role::Broker) {
+            assert_eq!(component.image().and_then(Image::version), Some(*cluster.version), "{name}");
+            assert!(matches!(component.config, Config::Files(_)), "{name}: {:?}", component.config);
+        }
+    }
+}
+
+#[test]
+fn replicas_listeners_and_addresses_match_the_cluster() {
+    for example in examples() {
+        for group in &example.cluster.groups {
+            let (component, workload) = example.brokers(group);
+            assert_eq!(workload.count() as usize, group.members.len());
+            assert_eq!(workload.service_name.as_ref().unwrap().value, format!("{}-headless", group.stateful_set));
+            for member in &group.members {
+                let get = |key| example.setting(component, member, key);
+                assert_eq!(workload.ordinal(&member.pod), Some(member.ordinal));
+                assert_eq!(get("brokerName"), *group.broker_name);
+                assert_eq!(get("brokerIP1"), member.advertised);
+                match &group.replication {
+                    Replication::Dledger(peers) => assert_eq!(get("dLegerPeers"), **peers),
+                    Replication::Controller => {
+                        assert_eq!(get("controllerAddr"), *example.cluster.controllers.as_ref().unwrap().address_list);
+                    }
+                    Replication::Replicated => assert_eq!(get("brokerId"), member.ordinal.to_string()),
+                    Replication::Standalone => assert_eq!(get("brokerId"), "0"),
+                }
+                assert_eq!(get("namesrvAddr"), *example.cluster.name_servers.address_list);
+                let listens = example.inventory.listens(component, member.ordinal).unwrap();
+                let on =
+                    |listener| listens.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port));
+                assert_eq!(on(Listener::Main), Some(member.port));
+                assert_eq!(on(Listener::Vip), Some(member.port - 2));
+                // A broker without replicas still opens the replication port.
+                let default = (Listener::Replication, member.port + 1);
+                let (listener, expected) = group.copy_port().unwrap_or(default);
+                assert_eq!(on(listener), Some(expected));
+                assert_eq!(on(Listener::Raft).is_some(), listener == Listener::Raft);
+            }
+        }
+    }
+}
+
+#[test]
+fn services_and_pdbs_are_linked_by_their_selectors() {
+    for example in examples() {
+        let exposure = *example.cluster.external.exposure;
+        let has_pod_services = matches!(exposure, Exposure::NodePort | Exposure::LoadBalancer);
+        for group in &example.cluster.groups {
+            let (_, workload) = example.brokers(group);
+            let ordinals: Vec<u32> =
+                example.inventory.services_of(workload).filter_map(|service| service.ordinal(workload)).collect();
+            let expected = if has_pod_services { group.members.len() } else { 0 };
+            assert_eq!(ordinals.len(), expected, "{}", example.name);
+            let headless = example.inventory.services_of(workload).filter(|service| service.is_headless).count();
+            assert_eq!(headless, 1, "{}", example.name);
+            let pdbs = example.inventory.budgets.iter().filter(|pdb| pdb.selects(workload)).count();
+            assert_eq!(pdbs, 1, "{}: {}", example.name, group.stateful_set);
+        }
+        let has_proxy_node_port = example.cluster.proxies.as_ref().is_some_and(|proxies| proxies.node_port.is_some());
+        let has_node_ports = has_proxy_node_port || example.cluster.name_servers.first_node_port.is_some();
+        assert_eq!(example.inventory.node_ports.is_empty(), !has_node_ports, "{}", example.name);
+    }
+}

@@ -1,0 +1,33 @@
+//! Masks the output that changes with each build of the agent. `tests/agent.rs` checks those parts.
+
+/// The text before each hash that depends on the agent, and the length of the hash.
+const HASHES: [(&str, usize); 2] = [("-agent-", 10), ("-topics-", 6)];
+
+/// Whether the value of this annotation is quoted depends on its first character.
+const CHECKSUM: &str = "    rmq.dev/agent-sha256: ";
+
+/// Returns the text with zeros for those hashes and with empty files in the agent's ConfigMap. Manifests stay valid.
+pub fn normalize_agent(text: &str) -> String {
+    let (mut out, mut is_in_file) = (String::new(), false);
+    for line in text.split_inclusive('\n') {
+        is_in_file &= line.starts_with("    ") || line == "\n";
+        let is_start = |name: &&str| line.strip_prefix("  ").is_some_and(|rest| rest.starts_with(name));
+        if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: "].into_iter().find(is_start) {
+            out.extend(["  ", name, "\"\"\n"]);
+            is_in_file = true;
+        } else if line.starts_with(CHECKSUM) {
+            out.extend([CHECKSUM, "\"", &"0".repeat(64), "\"\n"]);
+        } else if !is_in_file {
+            out.push_str(line);
+        }
+    }
+    for (prefix, length) in HASHES {
+        let starts: Vec<usize> = out.match_indices(prefix).map(|(start, _)| start + prefix.len()).collect();
+        for start in starts {
+            if out.bytes().skip(start).take_while(u8::is_ascii_hexdigit).count() == length {
+                out.replace_range(start..start + length, &"0".repeat(length));
+            }
+        }
+    }
+    out
+}

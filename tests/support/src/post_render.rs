@@ -1,0 +1,49 @@
+//! Runs `post-render` on a stream, through its fast path or its full path.
+
+use rmq::cluster::RequestedRelease;
+use rmq::diagnostic::Report;
+use rmq::diagnostic::source::{SourceId, Sources};
+use rmq::pipeline::{self, PostRendered};
+use rmq::post_render::{Config, config::Images};
+use rmq::yaml::edit;
+
+/// The signature of [`FAST`] and [`FULL`].
+pub type PostRenderFn = fn(&Sources, SourceId, &Config, &RequestedRelease) -> Report<PostRendered>;
+
+/// The production path, which parses only the documents that may need a change.
+pub const FAST: PostRenderFn = pipeline::post_render;
+/// The reference path, which parses every document.
+pub const FULL: PostRenderFn = pipeline::post_render_in_full;
+
+/// Returns a configuration that rewrites images to a mirror registry.
+pub fn images() -> Config {
+    let images = Images { registry: "mirror.example".to_owned(), ..Images::default() };
+    Config { images, ..Config::default() }
+}
+
+/// Returns a configuration that enables all hardening passes.
+pub fn harden() -> Config {
+    Config { harden: true, ..Config::default() }
+}
+
+/// Returns the output stream, or `None` on an error.
+pub fn run(post_render: PostRenderFn, stream: &str, config: &Config) -> Option<String> {
+    report(post_render, stream, config).value.map(|result| output_text(stream, &result))
+}
+
+/// Returns the result with its diagnostics.
+pub fn report(post_render: PostRenderFn, stream: &str, config: &Config) -> Report<PostRendered> {
+    let mut sources = Sources::new();
+    let source = sources.add("in.yaml", stream);
+    post_render(&sources, source, config, &RequestedRelease::default())
+}
+
+/// Returns the output stream, and checks that applying the reported edits to the input gives the same text.
+pub fn output_text(stream: &str, result: &PostRendered) -> String {
+    let text: String = result.texts(stream).collect();
+    // The expansion of a cluster is not among the edits.
+    if result.expanded.is_empty() {
+        assert_eq!(edit::apply(stream, &result.edits), text, "the edits must produce the output: {stream:?}");
+    }
+    text
+}

@@ -1,0 +1,83 @@
+//! Differential test: rmq's schema check and k8s-openapi must agree on objects with one value of the wrong type.
+
+use std::path::Path;
+
+use rmq::diagnostic::{Diagnostics, code};
+use serde_json::{Value, json};
+
+use super::{KINDS, Validate};
+
+/// Returns the diagnostics of rmq's schema check.
+pub(super) fn check_schema(object: &Value) -> Diagnostics {
+    rmq::k8s::schema::check(&serde_json::from_value(object.clone()).unwrap())
+}
+
+/// Calls `check` with a copy of `root` for each value below `pointer` and each replacement of another JSON type.
+fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, Value)) {
+    let at = root.pointer(pointer).unwrap();
+    for other in [json!(true), json!("text"), json!(3), json!(3_000_000_000_i64), json!([]), json!({})] {
+        let mut changed = root.clone();
+        *changed.pointer_mut(pointer).unwrap() = other;
+        check(pointer, changed);
+    }
+    let keys: Vec<String> = match at {
+        Value::Object(fields) => fields.keys().cloned().collect(),
+        Value::Array(items) => (0..items.len()).map(|index| index.to_string()).collect(),
+        _ => Vec::new(),
+    };
+    for key in keys {
+        let key = key.replace('~', "~0").replace('/', "~1");
+        for_each_mutation(root, &format!("{pointer}/{key}"), check);
+    }
+}
+
+fn validator(object: &Value) -> Option<Validate> {
+    let is = |field: &str, value: &str| object[field] == *value;
+    KINDS.iter().find(|kind| is("apiVersion", kind.api_version) && is("kind", kind.kind)).map(|kind| kind.validate)
+}
+
+/// Returns every object of the golden files, as JSON.
+fn objects() -> Vec<Value> {
+    let examples = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../data/golden"));
+    let mut objects = Vec::new();
+    for file in std::fs::read_dir(examples).unwrap().map(|entry| entry.unwrap().path()) {
+        if file.extension().is_none_or(|extension| extension != "yaml") {
+            continue;
+        }
+        let text = std::fs::read_to_string(&file).unwrap();
+        let id = rmq::diagnostic::source::Sources::new().add("golden.yaml", text.as_str());
+        for chunk in rmq::yaml::split(&text).unwrap() {
+            let node = rmq::yaml::parse(id, &text, chunk.content, rmq::yaml::Duplicates::LastWins).unwrap();
+            objects.push(serde_json::to_value(node).unwrap());
+        }
+    }
+    objects
+}
+
+#[test]
+fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
+    let (mut same, mut rejected) = (0, 0);
+    let mut differs = Vec::new();
+    for object in objects() {
+        let Some(validate) = validator(&object) else { continue };
+        assert!(check_schema(&object).is_empty() && validate(object.clone()).is_ok(), "{object}");
+        let name = format!("{} {}", object["kind"], object["metadata"]["name"]);
+        for_each_mutation(&object, "", &mut |pointer, changed| {
+            // Without these two fields an object has no type. Kubernetes does not compare them in a PVC template.
+            if pointer.is_empty() || pointer.ends_with("/apiVersion") || pointer.ends_with("/kind") {
+                return;
+            }
+            let findings = check_schema(&changed);
+            let is_rejected = findings.iter().any(|diagnostic| diagnostic.code == code::WRONG_FIELD_TYPE);
+            let theirs = validate(changed);
+            rejected += usize::from(is_rejected);
+            if is_rejected == theirs.is_err() {
+                same += 1;
+            } else {
+                differs.push(format!("{name} {pointer}: {findings:?} {theirs:?}"));
+            }
+        });
+    }
+    assert!(differs.is_empty(), "{} of {}:\n{}", differs.len(), same, differs[..differs.len().min(20)].join("\n"));
+    assert!(same > 10_000 && rejected > 5_000, "{same} {rejected}");
+}
