@@ -1,4 +1,4 @@
-//! `cargo xtask e2e`: builds what the proof needs, and starts it.
+//! `cargo xtask e2e`: builds the tools that the scenarios need, and starts the runner in tests/e2e.
 
 use std::collections::BTreeMap;
 use std::os::unix::process::CommandExt as _;
@@ -17,7 +17,7 @@ use crate::tools::clients::{Program, built};
 use crate::tools::go::{self, Compiler};
 use crate::tools::{kubernetes, nodes, prometheus, rocketmq, types};
 
-/// What the proof needs of the machine.
+/// The prerequisites of the e2e runner.
 pub const NEEDS: &[Need] = &[
     Need::RustToolchain,
     Need::CCompiler,
@@ -31,27 +31,27 @@ pub const NEEDS: &[Need] = &[
     Need::Namespaces,
 ];
 
-/// What scenarios on real nodes need.
+/// The prerequisites of scenarios on real nodes.
 pub const REAL_NEEDS: &[Need] =
     &[Need::RustToolchain, Need::CCompiler, Need::Go, Need::Jdk, Need::Maven, Need::Namespaces, Need::RealNodes];
 
-/// The version that every run takes.
+/// The RocketMQ version that is downloaded for every run.
 const USUAL: &str = rocketmq::SERVERS[0];
 
-/// Becomes the proof, with these arguments: a signal from the terminal reaches nobody else.
+/// Replaces this process with the e2e runner, so that signals from the terminal go only to the runner.
 pub fn run(args: &[String]) -> Result<()> {
     let lists = args.iter().any(|arg| arg == "--list");
     let mut program = if lists { Command::new(program()?) } else { prepared(args)? };
     Err(program.args(args).exec()).context("cannot start the proof")
 }
 
-/// Runs these scenarios, or with `--all` every one, to their end; without arguments those of an ordinary run.
+/// Runs the e2e runner as a child process. `args` names scenarios or `--all`; if empty, the default scenarios run.
 pub fn prove(args: &[&str]) -> Result<()> {
     let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
     process::run(prepared(&args)?.args(&args))
 }
 
-/// Gives files of manifests to an empty API server, and a folder of commands to a shell.
+/// Applies manifest files to an empty API server, and runs the commands in a directory with a shell.
 pub fn take(files: &[PathBuf], commands: &Path) -> Result<()> {
     let mut args = vec!["manifests", "commands", "--commands"];
     args.push(commands.to_str().context("a path that is no text")?);
@@ -61,14 +61,14 @@ pub fn take(files: &[PathBuf], commands: &Path) -> Result<()> {
     prove(&args)
 }
 
-/// Fetches what every cluster needs from elsewhere.
+/// Downloads and builds the tools that every scenario needs.
 pub fn fetch() -> Result<()> {
     kubernetes::build()?;
     types::all()?;
     rocketmq::SERVERS.iter().try_for_each(|version| rocketmq::driver(version).map(drop))
 }
 
-/// Builds everything that these arguments need and returns the call, still without them.
+/// Builds the runner and the tools that `args` needs. The returned command does not have the arguments yet.
 fn prepared(args: &[String]) -> Result<Command> {
     prerequisites::demand(NEEDS)?;
     let program = program()?;
@@ -85,8 +85,8 @@ fn program() -> Result<PathBuf> {
     Ok(build::target().join("debug/e2e"))
 }
 
-/// Returns the paths of the real programs, in the shape that tests/e2e/src/tools.rs reads; `needed` has a line for
-/// each that only some scenarios ask for.
+/// Returns the paths of the tools, as the JSON that tests/e2e/src/tools.rs reads. `needed` lists the optional tools
+/// that the selected scenarios use, one per line.
 fn tools(needed: &str) -> Result<serde_json::Value> {
     let rmq = build::native("rmq", Profile::Dev)?;
     let has = |tool: &str| needed.lines().any(|line| line == tool);
@@ -135,7 +135,7 @@ fn clients(rmq: &Path) -> Result<BTreeMap<String, Program>> {
     Ok(programs)
 }
 
-/// Returns the folder of the JDK that `javac` on the PATH belongs to.
+/// Returns the home directory of the JDK whose `javac` is on the PATH.
 fn java_home() -> Result<PathBuf> {
     let javac = process::find("javac").context("no javac on the PATH")?;
     let javac = javac.canonicalize().with_context(|| format!("cannot follow {}", javac.display()))?;

@@ -1,7 +1,7 @@
-//! `cargo xtask fuzz`: libFuzzer tries the laws of `tests/fuzz` on inputs that it makes itself.
+//! `cargo xtask fuzz`: tests the properties in `tests/fuzz` with libFuzzer.
 //!
-//! The layout is that of cargo-fuzz, but its program is not needed: coverage is an option of every rustc, and memory is
-//! safe without a sanitizer.
+//! The layout follows cargo-fuzz, but that tool is not needed: stable rustc can instrument coverage, and safe Rust
+//! needs no sanitizer.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,7 +13,7 @@ use crate::prerequisites::{self, Need};
 use crate::process;
 use crate::tools::go_oracle;
 
-/// The targets, each with what it tries.
+/// The fuzz targets, each with the property that it tests.
 const TARGETS: &[(&str, &str)] = &[
     ("reader", "streams of YAML: rmq reads in them what Kubernetes reads"),
     ("post-render", "streams of manifests: twice is once, and what is not changed keeps its bytes"),
@@ -28,7 +28,7 @@ usage: cargo xtask fuzz TARGET [SECONDS]   looks for an input that breaks a law,
        cargo xtask fuzz TARGET FILE        tries one input again
        cargo xtask fuzz TARGET keep        keeps in tests/fuzz/corpus the fewest inputs that reach all that was reached";
 
-/// What makes rustc tell libFuzzer where an input led.
+/// The rustc flags that add coverage instrumentation for libFuzzer.
 const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
                         -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
                         -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares \
@@ -56,14 +56,14 @@ pub fn run(args: &[String]) -> Result<()> {
     }
 }
 
-/// A target that is built.
+/// A compiled fuzz target.
 struct Target {
     name: String,
     program: PathBuf,
     oracle: Option<PathBuf>,
-    /// The file with the inputs that are committed.
+    /// The file with the committed corpus.
     corpus: PathBuf,
-    /// Where everything else goes.
+    /// The working directory for generated inputs.
     folder: PathBuf,
 }
 
@@ -96,7 +96,7 @@ impl Target {
         command
     }
 
-    /// Writes the committed inputs into a folder, where libFuzzer looks for them.
+    /// Writes the committed corpus to a directory, one file per input, as libFuzzer expects.
     fn unpacked(&self) -> Result<PathBuf> {
         let folder = empty(self.folder.join("committed"))?;
         for input in casebook::read(&self.corpus)? {
@@ -136,7 +136,7 @@ impl Target {
             let entry = entry?;
             let text = std::fs::read_to_string(entry.path())?;
             let known = before.iter().find(|input| input.text == text).cloned();
-            // libFuzzer names a file by the hash of what is in it.
+            // libFuzzer names each file after the hash of its contents.
             let name = entry.file_name().to_string_lossy().chars().take(8).collect();
             inputs.push(known.unwrap_or_else(|| Case { name, text, ..Case::default() }));
         }
@@ -145,14 +145,14 @@ impl Target {
     }
 }
 
-/// Returns the folder with nothing in it.
+/// Empties or creates a directory, and returns it.
 fn empty(folder: PathBuf) -> Result<PathBuf> {
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder)?;
     Ok(folder)
 }
 
-/// Takes the crates of the program in their versions; cargo adds those of libFuzzer.
+/// Copies the workspace's Cargo.lock if it is newer, to fuzz the same crate versions. Cargo adds libFuzzer's crates.
 fn lock(ours: &Path, copy: &Path) -> Result<()> {
     let changed = |path: &Path| path.metadata().and_then(|about| about.modified()).ok();
     if changed(copy) < changed(ours) {
@@ -161,7 +161,7 @@ fn lock(ours: &Path, copy: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the name of the system that rustc builds for by itself.
+/// Returns rustc's host target triple.
 fn host() -> Result<String> {
     let printed =
         process::output(Command::new("rustc").arg("--print").arg("host-tuple").current_dir(process::project_root()))?;

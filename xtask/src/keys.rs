@@ -1,4 +1,4 @@
-//! The key tables of the library, generated from the config classes of the published jars.
+//! Generates the library's tables of RocketMQ config keys from the config classes in the published jars.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use crate::tools::rocketmq::Release;
 
 const DATA: &str = "src/rocketmq/keys/data";
 
-/// A config class: the name of its data file, its Java names over time, and the artifact that holds it.
+/// A config class: the name of its data file, its Java names across versions, and the artifact that contains it.
 struct Class {
     name: &'static str,
     java: &'static [&'static str],
@@ -35,13 +35,13 @@ const CLASSES: [Class; 10] = [
     },
 ];
 
-/// Keys whose default is an address or the host name: the same in both environments, another on every machine.
+/// Keys that default to an IP address or the host name. Both probe environments agree on these, but machines do not.
 const ADDRESSES: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
 /// Type and default of a key in one version.
 type Cell = (String, String);
 
-/// The keys of one class, each with its cells by the number of the release.
+/// The keys of one class, each with its definition by release index.
 type Columns = BTreeMap<String, BTreeMap<usize, Cell>>;
 
 /// What to do with the generated tables.
@@ -49,7 +49,7 @@ type Columns = BTreeMap<String, BTreeMap<usize, Cell>>;
 pub enum Tables {
     /// Write them into the source tree.
     Write,
-    /// Fail when one in the source tree differs.
+    /// Fail if a table in the source tree differs.
     Check,
 }
 
@@ -73,7 +73,7 @@ pub fn add(version: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the keys of every class. What is not to be read, or was not published, is as in the present files.
+/// Returns the keys of every class. Releases that `is_read` excludes, and unpublished artifacts, keep their old data.
 fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BTreeMap<&'static str, Columns>> {
     let mut tables: BTreeMap<&str, Columns> = CLASSES.iter().map(|class| (class.name, Columns::new())).collect();
     for (number, release) in releases.iter().enumerate().filter(|(_, release)| is_read(release)) {
@@ -109,7 +109,7 @@ fn emit(releases: &[Release], tables: &BTreeMap<&str, Columns>, mode: Tables) ->
     Ok(())
 }
 
-/// Asks a release in two environments; a default that differs between them is computed from the machine.
+/// Dumps a release's keys in two different environments. A default that differs between them is marked `computed`.
 fn dump(release: &Release) -> Result<Vec<(&'static str, String, Cell)>> {
     let first = dump_in(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
     let second = dump_in(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
@@ -141,7 +141,7 @@ fn dumped(line: &str) -> Result<((&'static str, String), Cell)> {
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
 
-/// Takes the cells of some releases from the present data file.
+/// Copies the definitions of the releases that `is_kept` selects from the current data file.
 fn carry_over(
     class: &str,
     releases: &[Release],
@@ -170,7 +170,7 @@ fn range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<us
     Ok(first..=last)
 }
 
-/// Writes one line per key and run of versions in which its type and default stay the same.
+/// Formats one line per key and range of versions in which its type and default stay the same.
 fn text(releases: &[Release], columns: &Columns) -> String {
     let mut lines = Vec::new();
     for (key, cells) in columns {

@@ -29,7 +29,7 @@ const CASES: [(&str, usize, &[&str], Input); 8] = [
     ("plan, 20,000 other Deployments", 20_000, &["plan"], applications),
 ];
 
-/// Measures and prints; returns true when every budget is met.
+/// Prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, and peak memory in MB", "a quarter", "all", "ratio");

@@ -1,4 +1,4 @@
-//! Helm, built as its users have it, and our own chart with as many objects as `rmq` renders.
+//! The Helm baseline: an optimised build, and a chart with as many objects as `rmq` renders.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -16,7 +16,7 @@ pub fn program(module: &str) -> Result<PathBuf> {
     go::installed("helm", module, Compiler::Default)
 }
 
-/// Returns the call that renders our chart, with so many more objects beside its fixed objects.
+/// Returns a `helm template` command for the benchmark chart, with `extra` additional objects.
 pub fn template(helm: &Path, extra: usize) -> Command {
     let home = build::target().join("bench").join("helm-home");
     let mut command = Command::new(helm);
@@ -28,13 +28,13 @@ pub fn template(helm: &Path, extra: usize) -> Command {
     command
 }
 
-/// Returns how many more objects make the chart as large as `objects`: none when it is larger by itself.
+/// Returns the `extra` that makes the chart render `objects` objects, or 0 if it already renders more.
 pub fn extra_for(helm: &Path, objects: usize) -> Result<usize> {
     let fixed = count_objects(&process::output(&mut template(helm, 0))?);
     Ok(objects.saturating_sub(fixed))
 }
 
-/// Counts the objects of a manifest stream.
+/// Counts the objects in multi-document YAML.
 pub fn count_objects(manifests: &[u8]) -> usize {
     String::from_utf8_lossy(manifests).lines().filter(|line| line.starts_with("kind:")).count()
 }

@@ -1,4 +1,4 @@
-//! The module for Helm 4: how long a user waits, and how large it is.
+//! The latency and size of the WebAssembly plugin for Helm 4.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -12,17 +12,17 @@ use crate::dist;
 use crate::support::build::{self, Profile};
 use crate::tools::go::HELM;
 
-/// Helm compiles it at the first call: more bytes are more time.
+/// The size budget in bytes. Helm compiles the module on first use, which takes longer for a larger module.
 const LARGEST: u64 = 3_000_000;
-/// The first call after an installation.
+/// The CPU budget of the first invocation after installation.
 const LONGEST_COLD: Duration = Duration::from_secs(2);
-/// Every other call takes at most so many times that of `helm version`.
+/// The CPU budget of later invocations, as a multiple of `helm version`.
 const MOST_OVER_VERSION: f64 = 2.5;
 
 const COLD_CALLS: usize = 5;
 const WARM_CALLS: usize = 41;
 
-/// Measures and prints; returns true when the budgets are met.
+/// Prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     let helm = helm::program(HELM[1])?;
     let home = build::target().join("bench").join("helm-plugin");
@@ -69,7 +69,7 @@ fn ms(time: Duration) -> String {
     format!("{:.0}", millis(time))
 }
 
-/// Helm with a home of its own.
+/// Helm with isolated data, config and cache directories.
 #[derive(Clone)]
 struct Calls {
     helm: PathBuf,

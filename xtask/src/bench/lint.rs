@@ -1,4 +1,4 @@
-//! `rmq lint` reads 5 MB of manifests, types and judges them, beside kubeconform, which types them.
+//! Compares `rmq lint` (schema validation and rules) with kubeconform (schema validation only) on 5 MB of manifests.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,12 +13,12 @@ use super::millis;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, Compiler, KUBECONFORM};
 
-/// The cluster that stands there again and again, each time in a namespace of its own.
+/// The input repeats this cluster, each time in a different namespace.
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 const CLUSTERS: usize = 2000;
 const SPAWNS: usize = 5;
 const MOST_GROWTH: f64 = 4.4;
-/// The published types of Kubernetes stand in its sources.
+/// The Go module that contains the Kubernetes `OpenAPI` specification.
 const KUBERNETES: &str = "k8s.io/kubernetes@v1.35.6";
 const KINDS: [(&str, &str); 3] = [
     ("configmap-v1", "io.k8s.api.core.v1.ConfigMap"),
@@ -26,7 +26,7 @@ const KINDS: [(&str, &str); 3] = [
     ("statefulset-apps-v1", "io.k8s.api.apps.v1.StatefulSet"),
 ];
 
-/// Measures and prints; returns true when `rmq` takes less CPU, and grows with its input.
+/// Prints the measurements, and returns whether `rmq` uses less CPU than kubeconform and scales linearly.
 pub fn print() -> Result<bool> {
     let folder = build::target().join("bench").join("lint");
     fs::create_dir_all(&folder)?;
@@ -66,14 +66,14 @@ fn subject(name: &str, program: PathBuf, words: Vec<String>, file: &Path) -> Sub
     Subject { name: name.to_owned(), objects: CLUSTERS * 5, call: Box::new(call) }
 }
 
-/// Writes one schema for each kind, with all that it leads to.
+/// Writes a JSON Schema for each kind, including all definitions that it references.
 fn schemas(folder: &Path) -> Result<PathBuf> {
     let file = go::module(KUBERNETES)?.join("api/openapi-spec/swagger.json");
     let all: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;
     for (name, root) in KINDS {
         let (mut needed, mut open) = (BTreeMap::new(), vec![root.to_owned()]);
         while let Some(next) = open.pop() {
-            // Amounts and ports are numbers or text, which the specification calls text.
+            // Quantities and ports can be numbers or strings, but the specification declares them as strings.
             let is_either = ["IntOrString", "Quantity"].iter().any(|end| next.ends_with(end));
             let definition = if is_either { &Value::Bool(true) } else { &all["definitions"][&next] };
             let text = definition.to_string();

@@ -1,4 +1,4 @@
-//! CPU of whole processes, by getrusage, in turns, so that a busy moment of the machine falls on all of them alike.
+//! Measures the CPU time of processes with getrusage. Runs are interleaved, so that load affects all programs equally.
 
 use std::os::unix::process::CommandExt;
 use std::process::{Command, Stdio};
@@ -15,11 +15,11 @@ pub struct Subject {
     pub name: String,
     /// How many objects it prints.
     pub objects: usize,
-    /// Makes the call.
+    /// Creates the command to run.
     pub call: Box<dyn Fn() -> Command>,
 }
 
-/// The CPU that the spawns of one subject took, in order of size.
+/// The CPU times of all runs of one subject, in ascending order.
 #[derive(Clone, Debug)]
 pub struct Samples(Vec<Duration>);
 
@@ -29,7 +29,7 @@ impl Samples {
         Self(list)
     }
 
-    /// Returns the sample at this part of the way from the least to the most: 0.5 is the median.
+    /// Returns the sample at a quantile between 0 and 1: 0.5 is the median.
     pub fn quantile(&self, part: f64) -> Duration {
         #[expect(
             clippy::cast_possible_truncation,
@@ -41,13 +41,12 @@ impl Samples {
         self.0.get(index).copied().unwrap_or_default()
     }
 
-    /// Returns the median.
     pub fn median(&self) -> Duration {
         self.quantile(0.5)
     }
 }
 
-/// Runs each subject so many times, one after another in turns, and returns the samples in the order of the subjects.
+/// Runs each subject `spawns` times, round-robin, and returns the samples in the order of the subjects.
 pub fn in_turns(subjects: &[Subject], spawns: usize) -> Result<Vec<Samples>> {
     const WARM_UP: usize = 3;
     let mut samples = vec![Vec::new(); subjects.len()];
@@ -70,12 +69,12 @@ pub fn cpu_of(command: &mut Command) -> Result<Duration> {
     let before = cpu_of_children()?;
     let status = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).status()?;
     let after = cpu_of_children()?;
-    // `lint` ends with 1 where it finds something.
+    // `lint` exits with 1 if it has findings.
     ensure!(status.code().is_some_and(|code| code < 2), "failed: {status}");
     Ok(after.saturating_sub(before))
 }
 
-/// Returns the user and system time of all processes that this one has started and seen end, with their own.
+/// Returns the user and system time of all child processes that have been waited for, including their descendants.
 pub fn cpu_of_children() -> Result<Duration> {
     let usage = getrusage(UsageWho::RUSAGE_CHILDREN)?;
     Ok(duration(usage.user_time()) + duration(usage.system_time()))
@@ -85,11 +84,11 @@ fn duration(time: TimeVal) -> Duration {
     Duration::from_micros(time.num_microseconds().unsigned_abs())
 }
 
-/// The word by which this program calls itself: the kernel tells the peak of all children together, so that each
-/// measurement takes a process of its own.
+/// The internal flag with which xtask runs itself. The kernel reports one peak for all children of a process, so each
+/// measurement needs a new parent.
 pub const MEMORY: &str = "--peak-memory";
 
-/// Returns the peak of the memory of a program, in bytes.
+/// Returns the peak resident memory of a command, in bytes.
 pub fn peak_memory(command: &Command) -> Result<u64> {
     let mut measuring = Command::new(std::env::current_exe()?);
     measuring.args(["bench", MEMORY]).arg(command.get_program()).args(command.get_args());
@@ -97,11 +96,11 @@ pub fn peak_memory(command: &Command) -> Result<u64> {
     Ok(printed.trim().parse()?)
 }
 
-/// Runs a program and prints the peak of its memory, in bytes.
+/// Runs a program and prints its peak resident memory, in bytes.
 pub fn print_peak_memory(words: &[String]) -> Result<()> {
     let (program, args) = words.split_first().context("no program")?;
-    // The kernel counts the memory of whoever starts a program without a copy of itself as that program's; Rust makes the
-    // copy when a user is given.
+    // Without a real `fork`, the kernel counts the parent's memory towards the child's peak. Setting a uid makes Rust
+    // use `fork`.
     cpu_of(Command::new(program).args(args).uid(getuid().as_raw()))?;
     let kilobytes = getrusage(UsageWho::RUSAGE_CHILDREN)?.max_rss();
     println!("{}", kilobytes.unsigned_abs() * 1024);

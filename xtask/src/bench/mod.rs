@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: what `rmq` costs, beside an empty process and Helm in the same run, and how large it is.
+//! `cargo xtask bench`: measures the CPU, memory and size of `rmq`, against an empty process and Helm in the same run.
 
 mod growth;
 mod helm;
@@ -22,16 +22,16 @@ use crate::tools::go::HELM;
 use crate::{e2e, launcher, process};
 use measure::{Samples, Subject};
 
-/// How often each program is started when the caller does not say.
+/// The default number of runs of each program.
 const SPAWNS: usize = 101;
-/// Helm takes at least so many times the CPU of `rmq render`.
+/// The minimum ratio of Helm's CPU time to that of `rmq render`.
 const LEAST_OVER_HELM: f64 = 20.0;
-/// Helm takes at least so many times the CPU of `kubectl-rmq render`, which starts a sandbox.
+/// The minimum ratio of Helm's CPU time to that of `kubectl-rmq render`, which starts a sandbox.
 const LEAST_OVER_HELM_IN_SANDBOX: f64 = 10.0;
-/// `rmq render` takes at most so many times the CPU of an empty process.
+/// The maximum ratio of the CPU time of `rmq render` to that of an empty process.
 const MOST_OVER_EMPTY: f64 = 2.2;
 
-/// Builds everything that is measured, measures and prints; fails when a budget is missed.
+/// Builds the programs and prints the measurements. Fails if a budget is missed.
 pub fn run(args: &[String]) -> Result<()> {
     let spawns = match args {
         [word, rest @ ..] if word == measure::MEMORY => return measure::print_peak_memory(rest),
@@ -76,7 +76,7 @@ fn cpu(spawns: usize) -> Result<bool> {
     Ok(budgets(&samples) && is_fair)
 }
 
-/// The programs, each as tests build it and as it is shipped.
+/// The measured programs. `empty` and `rmq` are built in both [`PROFILES`].
 struct Programs {
     empty: [PathBuf; 2],
     rmq: [PathBuf; 2],
@@ -114,7 +114,7 @@ impl Programs {
     }
 }
 
-/// Runs the call once to see how many objects it prints.
+/// Runs the command once to count the objects that it prints.
 fn subject(name: String, call: impl Fn() -> Command + 'static) -> Result<Subject> {
     let objects = helm::count_objects(&process::output(&mut call())?);
     Ok(Subject { name, objects, call: Box::new(call) })
@@ -130,10 +130,10 @@ fn render(rmq: &Path) -> Command {
     command
 }
 
-/// Prints the ratios beside their budgets and returns true when all are met.
+/// Prints each ratio with its budget, and returns whether all budgets are met.
 fn budgets(samples: &[Samples]) -> bool {
     let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
-    // An ordinary process, as every system starts it: one that is linked statically, like ours, costs a quarter.
+    // The baseline is the dynamically linked empty process. A static one, like `rmq`, costs a quarter of that.
     let [empty, _, _, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
     let rows = [
         ("rmq / empty process", rmq / empty, "at most", MOST_OVER_EMPTY, rmq / empty <= MOST_OVER_EMPTY),

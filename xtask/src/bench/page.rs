@@ -1,4 +1,4 @@
-//! The page as it is shipped: what it loads, and how quick it is beside the same page with a worker that only echoes.
+//! The download size of the released web UI, and its typing latency compared with a worker that only echoes.
 
 use std::path::{Path, PathBuf};
 
@@ -11,13 +11,13 @@ use crate::support::build::Profile;
 use crate::support::npm;
 use crate::{process, web};
 
-/// The first load takes at most so many bytes of wasm, compressed, and of everything else together.
+/// The budgets of the first load in compressed bytes: for WebAssembly, and for all other files together.
 const MOST_WASM: usize = 650_000;
 const MOST_ELSE: usize = 250_000;
-/// From a key to the panel the page takes at most so many times what it takes with an echo worker.
+/// The maximum latency from keystroke to preview, as a multiple of the latency with an echo worker.
 const MOST_OVER_ECHO: [(&str, f64); 2] = [("default cluster", 2.0), ("100 broker groups", 6.0)];
 
-/// What tests/page/bench.mjs prints.
+/// The output of tests/page/bench.mjs.
 #[derive(Debug, Deserialize)]
 struct Measured {
     chromium: String,
@@ -25,15 +25,15 @@ struct Measured {
     cold: Cold,
 }
 
-/// The first visit of a browser.
+/// A page load with an empty browser cache.
 #[derive(Debug, Deserialize)]
 struct Cold {
     milliseconds: f64,
-    /// The files of the site that it asked for.
+    /// The files that the browser requested.
     loaded: Vec<PathBuf>,
 }
 
-/// Times in ms.
+/// Latencies from keystroke to preview, in milliseconds.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Typing {
@@ -45,7 +45,7 @@ struct Typing {
     echo_p95: f64,
 }
 
-/// Builds the page, measures it and prints; returns true when every budget is met.
+/// Builds the web UI, prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     prerequisites::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Chromium])?;
     let built = web::build(Profile::Dist)?;

@@ -14,7 +14,7 @@ use crate::support::build::{self, Profile};
 /// The size of each of the two larger files, in bytes. The smaller ones are a quarter of that.
 const SIZE: usize = 10 << 20;
 
-/// The most peak memory per byte of both files.
+/// The maximum peak memory per byte of input.
 const MOST_MEMORY: f64 = 15.0;
 
 /// The name of an input, and a function that returns its old and new manifests for a number of broker workloads.
@@ -22,7 +22,7 @@ type Case = (&'static str, fn(&Path, usize) -> Result<[String; 2]>);
 
 const CASES: [Case; 2] = [("plan, third-party brokers", third_party), ("plan, rendered broker groups", rendered)];
 
-/// Measures and prints; returns true when every budget is met.
+/// Prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians, by file size", "2.5 MiB", "10 MiB", "ratio");

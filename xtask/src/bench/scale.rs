@@ -1,4 +1,4 @@
-//! What grows with the number of objects, and what a long list costs.
+//! How CPU time grows with the number of objects, and how much memory a very long YAML list needs.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -11,16 +11,16 @@ use super::measure::{self, Subject};
 use super::millis;
 use crate::support::build::{self, Profile};
 
-/// How many objects each side has; four times as many may take a little more than four times the CPU.
+/// The two input sizes. Four times as many objects may take slightly more than four times the CPU.
 const OBJECTS: [usize; 2] = [500, 2000];
 pub(super) const MOST_GROWTH: f64 = 4.4;
 pub(super) const SPAWNS: usize = 5;
 
-/// So long is a list beside a cluster, in bytes, and so many times that is the most memory that `rmq` takes.
+/// The size in bytes of the list in the memory benchmark. Peak memory is limited to a multiple of it.
 const LIST: usize = 60 << 20;
 const MOST_MEMORY: f64 = 2.0;
 
-/// Work on so many objects: its name, its input, and the words of the call before the name of the file.
+/// A row's name, a function that generates an input of a given size, and the arguments before the file name.
 type Case = (&'static str, fn(usize) -> String, &'static [&'static str]);
 
 const CASES: [Case; 5] = [
@@ -31,7 +31,7 @@ const CASES: [Case; 5] = [
     ("20 patches of each StatefulSet", patches, &["render", "-f"]),
 ];
 
-/// Measures and prints; returns true when every budget is met.
+/// Prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECTS[0], OBJECTS[1], "ratio");
@@ -78,24 +78,24 @@ pub(super) fn file(name: &str, text: &str) -> Result<PathBuf> {
     Ok(path)
 }
 
-/// Returns the objects of a chart that gives every broker a StatefulSet, a Service and a config file of its own.
+/// Returns manifests in which every broker has its own StatefulSet, Service and ConfigMap.
 fn brokers(count: usize) -> String {
     grouped(count, |index| (index / 2, index % 2))
 }
 
-/// Returns the same with the messages in claims, so that a restart loses none.
+/// Like [`brokers`], with the store on PVCs, so that a restart loses no messages.
 pub(super) fn stored_brokers(count: usize) -> String {
     let mount = r#""volumeMounts": [{"name": "data", "mountPath": "/home/rocketmq/store"}, "#;
     let claim = r#""volumeClaimTemplates": [{"metadata": {"name": "data"}}], "replicas""#;
     brokers(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim)
 }
 
-/// Returns the same with one `brokerName` for all of them.
+/// Like [`brokers`], with the same `brokerName` for all brokers.
 fn one_group(count: usize) -> String {
     grouped(count, |index| (0, index))
 }
 
-/// `member` tells the group of a broker, and its id there.
+/// `member` maps a broker's index to its group and `brokerId`.
 fn grouped(count: usize, member: fn(usize) -> (usize, usize)) -> String {
     let mut out = String::new();
     for index in 0..count {
@@ -128,7 +128,7 @@ fn list_of_brokers(count: usize) -> String {
     format!("{{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n{}\n]}}\n", items.join(",\n"))
 }
 
-/// Returns the values of a cluster with so many groups, one StatefulSet each, and 20 patches for them.
+/// Returns values with `count` broker groups, one StatefulSet each, and 20 patches that target all StatefulSets.
 fn patches(count: usize) -> String {
     let mut out = format!("broker: {{groups: {count}}}\npatches:\n");
     for index in 0..20 {

@@ -1,4 +1,4 @@
-//! The sizes of what is shipped.
+//! The sizes of the release artifacts.
 
 use std::path::Path;
 use std::process::Command;
@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use crate::support::build::{self, Profile};
 use crate::{launcher, process};
 
-/// Builds what is shipped and prints the sizes; what the page loads is measured by [`super::page`].
+/// Builds the artifacts and prints their sizes. [`super::page`] measures the web UI.
 pub fn print() -> Result<()> {
     let launcher = launcher::build(Profile::Dist)?;
     let rows = [
@@ -27,7 +27,7 @@ pub fn print() -> Result<()> {
     Ok(())
 }
 
-/// Returns how many bytes gzip makes of a file.
+/// Returns the size of a file after `gzip -9`.
 pub(super) fn gzip(path: &Path) -> Result<usize> {
     Ok(process::output(Command::new("gzip").args(["-9", "-n", "-c"]).arg(path))?.len())
 }

@@ -1,4 +1,4 @@
-//! Post-rendering of a stream of 5 MB beside `cat` and kustomize.
+//! Compares `rmq post-render` with `cat` and kustomize on 5 MB of multi-document YAML.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -12,30 +12,29 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, Compiler};
 
-/// Documents of a stream.
+/// The number of documents in each input.
 const DOCUMENTS: usize = 1280;
-/// One document in so many is a workload where few are edited.
+/// In the mixed input, every n-th document is a workload that gets edited.
 const FEW: usize = 20;
-/// How often kustomize is started: it takes seconds.
+/// kustomize runs fewer times, because each run takes seconds.
 const KUSTOMIZE_SPAWNS: usize = 3;
 const SPAWNS: usize = 21;
 
 const CONFIG: &str = "images: {registry: mirror.example}\n";
 const KUSTOMIZATION: &str = "resources: [in.yaml]\nimages: [{name: nginx, newName: mirror.example/nginx}]\n";
 
-/// A stream with what is measured on it.
+/// An input and its budget.
 struct Case {
     name: &'static str,
-    /// Writes the document with this number.
+    /// Appends the document with this index.
     push: fn(&mut String, usize),
-    /// Which ratio is bounded, and by how much.
     budget: Budget,
 }
 
 enum Budget {
-    /// `rmq` takes at most so many times the CPU of `cat`.
+    /// The maximum ratio of the CPU time of `rmq` to that of `cat`.
     OverCat(f64),
-    /// kustomize takes at least so many times the CPU of `rmq`.
+    /// The minimum ratio of the CPU time of kustomize to that of `rmq`.
     UnderKustomize(f64),
 }
 
@@ -46,10 +45,10 @@ const CASES: [Case; 4] = [
     Case { name: "all documents edited", push: push_workload, budget: Budget::UnderKustomize(8.0) },
 ];
 
-/// `rmq` takes at most so many times the size of the input in memory, less that of an empty process.
+/// The maximum peak memory per byte of input, after subtracting the memory of an empty process.
 const MOST_MEMORY: f64 = 2.0;
 
-/// Measures and prints; returns true when every budget is met.
+/// Prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     let empty = build::native("empty", Profile::Dist)?;
@@ -146,7 +145,7 @@ fn push_either(out: &mut String, index: usize) {
     if index.is_multiple_of(FEW) { push_workload(out, index) } else { push_configuration(out, index) }
 }
 
-/// Writes the definition of a kind, with what a search for RocketMQ stumbles over in those of real charts.
+/// Appends a CRD with text from real charts that a quick search for RocketMQ can mistake for a match.
 fn push_definition(out: &mut String, index: usize) {
     let _ = write!(
         out,
@@ -199,7 +198,7 @@ fn push_configuration(out: &mut String, index: usize) {
     }
 }
 
-/// Fails when the peers do not do the same work: every image of every workload.
+/// Fails unless `rmq` does the same work as kustomize: it must rewrite every image of every workload.
 pub fn check_fairness() -> Result<()> {
     let case = &CASES[3];
     let folder = case.prepare()?;

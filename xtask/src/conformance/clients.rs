@@ -5,8 +5,8 @@ use anyhow::Result;
 use crate::support::build::{self, Profile};
 use crate::tools::clients::{BY_PROXY, POSITIONS, REMOTING, built};
 
-/// Clusters with node ports, with the arguments that make them and the languages in which clients reach them: by names in
-/// each mode, by addresses, and through proxies.
+/// Clusters with external access: a name, the `rmq` arguments, and the client languages to test. They cover advertised
+/// host names in each mode, advertised IP addresses, and proxies.
 pub const CLUSTERS: [(&str, &str, &[&str]); 9] = [
     ("three-nodes", "-f examples/three-nodes.yaml", REMOTING),
     ("by-address", "-f examples/by-address.yaml", REMOTING),
@@ -31,7 +31,7 @@ pub const CLUSTERS: [(&str, &str, &[&str]); 9] = [
     ),
 ];
 
-/// Compiles every program of these clusters; those that did not change since they last compiled are in the cache.
+/// Compiles every client program for these clusters. Unchanged programs come from the cache.
 pub fn run() -> Result<()> {
     let rmq = build::native("rmq", Profile::Dev)?;
     let mut count = 0;

@@ -1,7 +1,7 @@
-//! Every config file that `rmq` renders, read by RocketMQ's own config classes.
+//! Loads every config file that `rmq` renders with RocketMQ's own config classes.
 //!
 //! The examples and tests/tools/rocketmq/stress.yaml are rendered by the native program, for every version in
-//! [`VERSIONS`]. The files stay in target/config-reader, so that a finding can be looked at.
+//! [`VERSIONS`]. The files are kept in target/config-reader for debugging.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -17,29 +17,29 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::rocketmq::{self, Finding, Verdict};
 
-/// The versions whose files are read: those that people run, and the newest, with which DLedger needs the override.
+/// Widely used versions, and the newest one, in which DLedger mode needs `acceptKnownDataLoss`.
 const VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 
 const STRESS: &str = "stress";
 
-/// One text of values, and the settings in it that must come back as they are.
+/// A values file, and its `broker.config` settings, which RocketMQ must read back unchanged.
 struct Case {
     name: String,
     values: String,
     settings: BTreeMap<String, String>,
 }
 
-/// The files of one case by name, for one role.
+/// The contents of one role's config files, by file name.
 type Files = BTreeMap<String, String>;
 
-/// What was read.
+/// How many files and keys were checked.
 #[derive(Clone, Copy, Debug, Default)]
 struct Count {
     files: usize,
     keys: usize,
 }
 
-/// Renders everything, has it read, and fails when one key is not read as it is written.
+/// Renders all cases, and fails if RocketMQ reads any key differently from how it is written.
 pub fn run() -> Result<()> {
     rocketmq::check_time_zones()?;
     let program = build::native("rmq", Profile::Dev)?;
@@ -92,7 +92,7 @@ fn read_version(program: &Path, folder: &Path, version: &str, cases: &[Case]) ->
     Ok(count)
 }
 
-/// Fails when a setting of the values has not come through all of it: YAML, rendering, properties.
+/// Fails if a setting changed on its way from the values, through rendering, to the Java properties parser.
 fn check_settings(case: &Case, findings: &[&Finding]) -> Result<()> {
     for (key, value) in &case.settings {
         let finding = findings.iter().find(|finding| finding.key == *key).with_context(|| format!("no {key}"))?;
@@ -111,7 +111,7 @@ impl Case {
         Ok(Self { name, values, settings })
     }
 
-    /// Leaves out the settings that a version does not know.
+    /// Removes the settings that this RocketMQ version does not have.
     fn of_version(mut self, version: &str) -> Result<Self> {
         let parsed = Version::parse(version).context("no version")?;
         let table = keys::for_version(parsed).table().with_context(|| format!("no key table for {version}"))?;
@@ -139,7 +139,7 @@ fn examples() -> Result<Vec<Case>> {
     paths.iter().map(|path| Case::read(path)).collect()
 }
 
-/// Returns `broker.config` of a text of values.
+/// Returns the `broker.config` of a values file.
 fn settings(values: &str) -> Result<BTreeMap<String, String>> {
     let source = Sources::new().add("values.yaml", values);
     let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse)
@@ -159,7 +159,7 @@ fn text(value: &Value) -> Result<String> {
     })
 }
 
-/// What has config files that are read here.
+/// The components whose config files are checked.
 const ROLES: [&str; 3] = ["broker", "controller", "namesrv"];
 
 /// Renders one case and returns its config files by role.
@@ -167,7 +167,7 @@ fn rendered(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'sta
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
     rmq.args(["--set", &format!("version={version}")]);
-    // Older versions have no proxies and no metrics to watch, and RocketMQ 4 no other mode of the examples.
+    // Older versions have no proxy or built-in metrics. Of the modes in the examples, RocketMQ 4 has only DLedger.
     let monitoring = ["podMonitor", "alerts", "dashboard"].map(|part| format!("metrics.{part}.enabled=false"));
     rmq.args(["--set", "proxy.enabled=false", "--set", &monitoring.join(",")]);
     let version_number = Version::parse(version);
@@ -208,7 +208,7 @@ fn config_files(config_map: &serde_json::Value) -> Result<Files> {
     texts.map(|(name, text)| Ok((name.clone(), text.as_str().context("data that is no text")?.to_owned()))).collect()
 }
 
-/// Returns the files that the Pods of a StatefulSet are started with.
+/// Returns the names of the config files that the Pods of a StatefulSet start with.
 fn file_names(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
     let arguments = stateful_set["spec"]["template"]["spec"]["containers"][0]["args"].as_array();
     let last = arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;

@@ -1,6 +1,6 @@
-//! `rmq` and the launcher as the plugin of a real `kubectl`, found by its name on the PATH, with completion.
+//! Runs `rmq` and the launcher as kubectl plugins, discovered on the PATH, including tab completion.
 //!
-//! kubectl needs no cluster for any of it, and gets none.
+//! No cluster is involved.
 
 use std::ffi::OsString;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
@@ -13,14 +13,14 @@ use crate::support::build::{self, Profile};
 use crate::tools::kubernetes;
 use crate::{dist, launcher, process};
 
-/// What is asked for by the Tab key, and what is offered: exactly these words, in this order.
+/// The words typed before Tab, and the exact completions expected, in order.
 const COMPLETIONS: &[(&[&str], &[&str])] = &[
     (&["rmq", "ren"], &["render"]),
     (&["rmq", "render", "--on"], &["--only"]),
     (&["rmq", "render", "--only", "bro"], &["broker"]),
     (&["rmq", "render", "-f", "values.yaml", "-o", ""], &["yaml", "json", "name"]),
     (&["rmq", "images", "--script", "n"], &["nerdctl"]),
-    // bash itself puts these behind the `=`.
+    // bash itself inserts these after the `=`.
     (&["rmq", "images", "--script=n"], &["nerdctl"]),
     (&["rmq", "render", "-o=j"], &["json"]),
     (&["rmq", "completion", "k"], &["kubectl"]),
@@ -28,7 +28,7 @@ const COMPLETIONS: &[(&[&str], &[&str])] = &[
     (&["rmq", "nothing"], &[]),
 ];
 
-/// Asks kubectl for everything that docs/commands.md promises of its plugin.
+/// Checks the plugin behaviour that docs/commands.md describes.
 pub fn run() -> Result<()> {
     let native = build::native("rmq", Profile::Dev)?;
     println!("    kubectl-rmq is {}", native.display());
@@ -44,7 +44,7 @@ pub fn run() -> Result<()> {
     broken(&native, &package)
 }
 
-/// The archive holds what its page says, and each script is the one that its own program prints.
+/// The archive must contain the licence, and the completion scripts that its own program prints.
 fn whole(place: &Place, package: &Path) -> Result<()> {
     let licence = std::fs::read(process::project_root().join("LICENSE"))?;
     ensure!(std::fs::read(package.join("LICENSE"))? == licence, "another licence is in the archive");
@@ -57,7 +57,7 @@ fn whole(place: &Place, package: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Without the module nothing renders: else what has answered was not the launcher.
+/// Rendering must fail without the module. Otherwise the earlier checks did not run the launcher.
 fn broken(native: &Path, package: &Path) -> Result<()> {
     let place = Place::make(native, &package.join("kubectl-rmq"))?;
     std::fs::remove_file(package.join(launcher::MODULE))?;
@@ -72,7 +72,7 @@ fn check(place: &Place) -> Result<()> {
     same_bytes(place)?;
     same_ends(place)?;
     completion(place)?;
-    // The same calls must fail for want of each file: else something other than the plugin has answered.
+    // The same commands must fail once each file is removed. Otherwise another program handled them.
     place.remove("kubectl_complete-rmq")?;
     ensure!(place.offered(&["rmq", "ren"])?.is_empty(), "kubectl completes without kubectl_complete-rmq");
     place.remove("kubectl-rmq")?;
@@ -81,10 +81,10 @@ fn check(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// A folder that is the head of the PATH: the real kubectl, the plugin under its name, the script that completes.
+/// A directory at the front of the PATH, with kubectl, the plugin and its completion script.
 struct Place {
     folder: PathBuf,
-    /// The native program, which the plugin is held against.
+    /// The native program, which the plugin is compared with.
     rmq: PathBuf,
 }
 
@@ -97,7 +97,7 @@ impl Place {
         Ok(Self { folder, rmq: native.to_owned() })
     }
 
-    /// Writes the script that completes as the page says.
+    /// Installs the completion script as documented.
     fn write_completion(&self) -> Result<()> {
         let script = self.kubectl(&["rmq", "completion", "kubectl"], Path::new("/dev/null"))?;
         let file = self.folder.join("kubectl_complete-rmq");
@@ -117,7 +117,7 @@ impl Place {
         self.call(&self.rmq, args, stdin)
     }
 
-    /// Runs a program in the project's root with our folder before the rest of the PATH, and nothing else of this user.
+    /// Runs a program in the project root, with the fixture first on the PATH and an otherwise empty environment.
     fn call(&self, program: &Path, args: &[&str], stdin: &Path) -> Result<Output> {
         let mut command = Command::new(if program.is_absolute() { program.into() } else { self.folder.join(program) });
         command.args(args).env_clear().env("PATH", self.path()?).env("HOME", &self.folder);
@@ -131,7 +131,7 @@ impl Place {
         std::env::join_paths(folders).context("a folder of the PATH has a colon")
     }
 
-    /// Returns what the Tab key offers in bash behind `kubectl` and these words.
+    /// Returns the completions that bash offers after `kubectl` and these words.
     fn offered(&self, words: &[&str]) -> Result<Vec<String>> {
         let script = process::project_root().join("tests/tools/kubectl/tab.sh");
         let mut bash = Command::new("bash");
@@ -142,7 +142,7 @@ impl Place {
     }
 }
 
-/// Every example gives the same bytes through kubectl, from a file and from stdin.
+/// Every example must render the same bytes through kubectl, from a file and from stdin.
 fn same_bytes(place: &Place) -> Result<()> {
     let mut examples = 0;
     for entry in std::fs::read_dir(process::project_root().join("examples"))? {
@@ -166,7 +166,7 @@ fn same_bytes(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// Errors come through with their exit code, and the program calls itself as its user does.
+/// Errors must keep their exit code, and messages must call the program `kubectl rmq`.
 fn same_ends(place: &Place) -> Result<()> {
     let nowhere = Path::new("/dev/null");
     for (args, word) in [
@@ -189,7 +189,6 @@ fn same_ends(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// The Tab key offers in bash what it should.
 fn completion(place: &Place) -> Result<()> {
     for (words, want) in COMPLETIONS {
         let found = place.offered(words)?;

@@ -1,6 +1,6 @@
-//! `rmq post-render` as a function of the real kustomize.
+//! Runs `rmq post-render` as a KRM function in kustomize.
 //!
-//! Every folder stays in target/kustomize, so that a call can be repeated.
+//! All directories are kept in target/kustomize for debugging.
 
 use std::collections::BTreeMap;
 use std::os::unix::fs::symlink;
@@ -13,12 +13,12 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, Compiler};
 
-/// The name servers, the controllers and two groups of brokers.
+/// The expected number of StatefulSets: name servers, controllers and two broker groups.
 const WORKLOADS: usize = 4;
 const PAGE: &str = "docs/kustomize.md";
 const FLAGS: [&str; 3] = ["build", "--enable-alpha-plugins", "--enable-exec"];
 
-/// Asks kustomize for everything that the page promises.
+/// Checks the behaviour that docs/kustomize.md describes.
 pub fn run() -> Result<()> {
     let place = Place::make()?;
     examples_are_those_of_the_page(&place)?;
@@ -28,14 +28,14 @@ pub fn run() -> Result<()> {
     hardened(&place)?;
     failure(&place)?;
     the_lines_of_the_page(&place)?;
-    // The same call must fail for want of `rmq`: else something other than the function has answered.
+    // The same command must fail once `rmq` is removed. Otherwise another program expanded the cluster.
     std::fs::remove_file(place.folder.join("bin/rmq"))?;
     let without = place.kustomize(&[&FLAGS[..], &["transformer"]].concat())?;
     ensure!(!without.status.success() && without.stdout.is_empty(), "kustomize expands a cluster without rmq");
     Ok(())
 }
 
-/// A folder with the examples, a `bin` with both programs, and nothing else of this user.
+/// An isolated directory with the examples, and a `bin` with kustomize and `rmq`.
 struct Place {
     folder: PathBuf,
 }
@@ -72,7 +72,7 @@ impl Place {
         Ok(self.command(&self.folder.join("bin/kustomize"))?.args(args).output()?)
     }
 
-    /// Returns what a kustomization builds.
+    /// Returns the output of `kustomize build` for a subdirectory.
     fn built(&self, folder: &str) -> Result<String> {
         said(&self.kustomize(&[&FLAGS[..], &[folder]].concat())?, folder)
     }
@@ -81,7 +81,7 @@ impl Place {
         said(&self.command(&self.folder.join("bin/rmq"))?.args(args).output()?, &args.join(" "))
     }
 
-    /// Makes a folder with these files.
+    /// Writes these files to a subdirectory.
     fn with(&self, folder: &str, files: &[(&str, &str)]) -> Result<()> {
         std::fs::create_dir_all(self.folder.join(folder))?;
         for (name, text) in files {
@@ -94,7 +94,7 @@ impl Place {
         std::fs::read_to_string(self.folder.join(file)).with_context(|| format!("cannot read {file}"))
     }
 
-    /// Returns every file below a folder.
+    /// Returns the contents of every file below a subdirectory.
     fn all(&self, folder: &str) -> Result<BTreeMap<PathBuf, String>> {
         let mut found = BTreeMap::new();
         let mut open = vec![self.folder.join(folder)];
@@ -118,7 +118,7 @@ fn said(output: &Output, call: &str) -> Result<String> {
     Ok(String::from_utf8(output.stdout.clone())?)
 }
 
-/// Every file of the examples stands on the page, but for its comments.
+/// The documentation must show every file of the examples, apart from comments.
 fn examples_are_those_of_the_page(place: &Place) -> Result<()> {
     let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
     let files: Vec<_> = place.all("transformer")?.into_iter().chain(place.all("generator")?).collect();
@@ -132,7 +132,7 @@ fn examples_are_those_of_the_page(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// The function gives kustomize the objects that `rmq render` prints, with the prefix and namespace of the kustomization.
+/// The transformer must yield the objects that `rmq render` prints, with the kustomization's prefix and namespace.
 fn same_as_rendered(place: &Place) -> Result<()> {
     place.with("values", &[("values.yaml", "broker: {groups: 2}\nimage: {registry: 'registry.example:5000'}\n")])?;
     let rendered = place.rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
@@ -143,7 +143,7 @@ fn same_as_rendered(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// A generator gives the same; what the page warns of is still so.
+/// The generator must yield the same objects, and the documented problem with `namePrefix` must still exist.
 fn generator(place: &Place) -> Result<()> {
     place.with("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
     let rendered = place.rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
@@ -159,7 +159,7 @@ fn generator(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// Files of a folder: the cluster stays, its objects get files, and the second run changes nothing.
+/// `kustomize fn run` must keep the cluster's file, write files for its objects, and be idempotent.
 fn files(place: &Place) -> Result<()> {
     let foreign = "# kept\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: other # kept\n";
     let cluster = place.read("generator/cluster.yaml")?;
@@ -176,7 +176,7 @@ fn files(place: &Place) -> Result<()> {
     std::fs::write(place.folder.join("files/mq/statefulset_rocketmq-broker.yaml"), changed(&once)?)?;
     said(&run("results")?, "fn run")?;
     ensure!(place.all("files")? == once, "the second run gives other files");
-    // A failure writes nothing but the results.
+    // A failed run must write only the results file.
     place.with("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
     let (before, failed) = (place.all("files")?, run("results")?);
     ensure!(!failed.status.success() && place.all("files")? == before, "a failure writes files");
@@ -185,7 +185,7 @@ fn files(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// Returns the first broker group with another number of members, as an earlier run may have left it.
+/// Returns the first broker group's StatefulSet with a different replica count, as an earlier run might have left it.
 fn changed(files: &BTreeMap<PathBuf, String>) -> Result<String> {
     let is_it = |path: &&PathBuf| path.ends_with("mq/statefulset_rocketmq-broker.yaml");
     let path = files.keys().find(is_it).context("no file for the first broker group")?;
@@ -194,7 +194,7 @@ fn changed(files: &BTreeMap<PathBuf, String>) -> Result<String> {
     Ok(text)
 }
 
-/// With `harden: true` the function does to a chart of others what `--harden` does to its stream.
+/// With `harden: true`, the function must change a third-party chart exactly as `--harden` does.
 fn hardened(place: &Place) -> Result<()> {
     let chart = std::fs::read_to_string(process::project_root().join("tests/data/streams/raft-chart.yaml"))?;
     let config = place.read("transformer/post-render.yaml")?;
@@ -207,7 +207,7 @@ fn hardened(place: &Place) -> Result<()> {
     let objects = |folder: &str| -> Result<Vec<String>> {
         let mut objects: Vec<String> =
             place.built(folder)?.split("---\n").map(|object| object.trim().to_owned()).collect();
-        // New objects come last in a list, and behind their workload in a stream.
+        // New objects come last in a ResourceList, but directly after their workload in multi-document YAML.
         objects.sort();
         Ok(objects)
     };
@@ -217,7 +217,7 @@ fn hardened(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// An error in the cluster reaches the user, and nothing else is printed.
+/// An invalid cluster must produce an error on stderr, and nothing on stdout.
 fn failure(place: &Place) -> Result<()> {
     for example in ["transformer", "generator"] {
         let folder = format!("{example}-wrong");
@@ -233,7 +233,7 @@ fn failure(place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// The lines of the page, run as somebody would type them in packaging/krm.
+/// Runs the documented commands verbatim in the copy of packaging/krm.
 fn the_lines_of_the_page(place: &Place) -> Result<()> {
     let cluster = place.read("transformer/cluster.yaml")?;
     place.with("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;

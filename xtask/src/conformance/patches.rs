@@ -1,7 +1,7 @@
-//! `patches:` of the values, beside the real `kubectl patch`: both make the same of the same object.
+//! Checks that `patches:` in the values changes an object exactly as `kubectl patch --local` does.
 //!
-//! tests/tools/kubectl/patches.yaml is the table. kubectl needs no cluster for it, and gets none. Each case leaves its
-//! folder in target/patches, so that a call can be repeated.
+//! tests/tools/kubectl/patches.yaml has the cases. No cluster is involved. Each case's directory is kept in
+//! target/patches for debugging.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -28,15 +28,15 @@ struct Case {
     /// `strategic`, `merge` or `json`.
     part: String,
     patch: Value,
-    /// True when neither may accept the patch.
+    /// True if both programs must reject the patch.
     #[serde(default)]
     refused: bool,
-    /// True for a case in which `rmq` is given another patch, so that the comparison must see it.
+    /// True for an injected fault: `rmq` gets a different patch, and the comparison must detect that.
     #[serde(default)]
     planted: bool,
 }
 
-/// Asks both about every case.
+/// Runs every case with both programs.
 pub fn run() -> Result<()> {
     let cases = cases()?;
     let party = Party { rmq: build::native("rmq", Profile::Dev)?, kubectl: kubernetes::build()?.join("kubectl") };
@@ -81,7 +81,7 @@ struct Party {
 }
 
 impl Party {
-    /// Returns every rendered object; nothing when the values are refused.
+    /// Returns the objects rendered with these patches, or `None` if `rmq` rejects them.
     fn rendered(&self, home: &Path, patches: &Value) -> Result<Option<Vec<Value>>> {
         std::fs::create_dir_all(home)?;
         let values = home.join("values.yaml");

@@ -1,4 +1,4 @@
-//! Says whether a stream was edited as planned.
+//! Decides whether post-rendering edited the manifests as planned.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
@@ -14,29 +14,29 @@ use crate::tools::go_oracle::Reading;
 
 const FILENAME: &str = "postrenderer.helm.sh/postrender-filename";
 
-/// A stream, post-rendered.
+/// The result of post-rendering one input.
 pub(super) struct Trial {
-    /// What came out; the input when nothing did.
+    /// The output, or the input if post-rendering failed.
     pub(super) after: String,
-    /// What we read and what we want Kubernetes to read, of every document up to the first that we cannot read.
+    /// Each document as `rmq` parsed it, with the objects that it should become. Stops at the first invalid document.
     planned: Vec<(Value, Vec<Value>)>,
-    /// What is wrong already.
+    /// An inconsistency that is evident without the Kubernetes parser.
     fault: Option<&'static str>,
-    /// True when something was said.
+    /// True if post-rendering produced diagnostics.
     is_reported: bool,
 }
 
-/// What became of a stream.
+/// The verdict on one input.
 pub(super) enum Verdict {
-    /// It was edited as planned.
+    /// The input was edited as planned.
     Edited,
-    /// It left as it came.
+    /// The output equals the input.
     Untouched,
-    /// Neither.
+    /// The output is wrong for this reason.
     Wrong(&'static str),
 }
 
-/// Post-renders a stream.
+/// Post-renders an input with both the fast path and full parsing.
 pub(super) fn attempt(config: &Config, stream: &str) -> Trial {
     let mut sources = Sources::new();
     let source = sources.add("mutant.yaml", stream);
@@ -44,7 +44,7 @@ pub(super) fn attempt(config: &Config, stream: &str) -> Trial {
     let full = pipeline::post_render_in_full(&sources, source, config, &RequestedRelease::default());
     let (after, full_after) = (text(stream, &done), text(stream, &full));
     let edited = done.value.as_ref().map_or_else(|| stream.to_owned(), |done| edit::apply(stream, &done.edits));
-    // A split that fails is refused by the full way only: what is foreign passes for Kubernetes to refuse.
+    // Only full parsing rejects input that cannot be split. The fast path passes it on for Kubernetes to reject.
     let fault = if after != full_after {
         Some("the quick way differs from reading everything")
     } else if edited != after {
@@ -68,7 +68,7 @@ fn planned(source: SourceId, stream: &str, config: &Config, done: &PostRendered)
     nodes.map(|(number, node)| (json(&node), planned_of(number, &node, config, done))).collect()
 }
 
-/// Returns what Kubernetes is to read in place of a document.
+/// Returns the objects that Kubernetes should parse from the edited document.
 fn planned_of(number: usize, node: &Node, config: &Config, done: &PostRendered) -> Vec<Value> {
     let wanted = post_render::wanted(config);
     let checksums = Checksums::default();
@@ -77,7 +77,7 @@ fn planned_of(number: usize, node: &Node, config: &Config, done: &PostRendered) 
     for object in documents::objects(node) {
         let plan = post_render::plan(&wanted, &context, &object);
         for change in plan.in_document(&object.path) {
-            // A change that leads nowhere is refused by the product as well.
+            // `rmq` also skips a change whose path does not exist.
             let _ = Change::apply(&change, &mut after);
         }
         if object.path.steps().is_empty() {
@@ -99,7 +99,7 @@ fn json(node: &Node) -> Value {
     serde_json::to_value(node).unwrap_or_default()
 }
 
-/// Compares what Kubernetes reads before and after with what was planned.
+/// Compares the plan with what Kubernetes parses from the input and from the output.
 pub(super) fn verdict(stream: &str, trial: &Trial, before: &Reading, after: &Reading) -> Verdict {
     if let Some(fault) = trial.fault {
         return Verdict::Wrong(fault);
@@ -130,7 +130,7 @@ pub(super) fn verdict(stream: &str, trial: &Trial, before: &Reading, after: &Rea
     }
 }
 
-/// Compares values: a number in any spelling, and without the file name that Helm 4 wants on new objects.
+/// Compares values, ignoring number formatting and the file name annotation that Helm 4 requires on new objects.
 fn is_same(one: &Value, other: Option<&Value>) -> bool {
     match (one, other) {
         (Value::Number(one), Some(Value::Number(other))) => one == other || one.as_f64() == other.as_f64(),

@@ -1,4 +1,7 @@
-//! Mutants of streams, post-rendered: Kubernetes reads in each exactly what was planned, or it left as it came.
+//! Differential tests on mutated inputs, against the parsers of Kubernetes and CoreDNS.
+//!
+//! This module post-renders mutated manifests. The output must equal the input, or Kubernetes must parse exactly the
+//! planned objects from it. [`corefile`] covers Corefiles.
 
 #[path = "../../../tests/corefile/answer.rs"]
 mod answer;
@@ -16,17 +19,17 @@ use crate::tools::go_oracle::{self, Reading};
 use judge::{Trial, Verdict};
 use mutate::Random;
 
-/// Every run tries the same mutants.
+/// A fixed seed, so that every run tests the same inputs.
 const SEED: u64 = 5;
-/// So many mutants in one call of the judge.
+/// The number of inputs per invocation of the Go oracle.
 const BATCH: usize = 500;
 
-/// Tries a few hundred mutants.
+/// Tests a few hundred mutated inputs.
 pub fn run() -> Result<()> {
     try_mutants(400)
 }
 
-/// Tries all mutants that are promised.
+/// Tests 20,000 mutated inputs.
 pub fn run_all() -> Result<()> {
     try_mutants(20_000)
 }
@@ -90,7 +93,7 @@ fn verdicts(oracle: &Path, config: &Config, streams: &[String]) -> Result<Vec<Ve
     Ok(judged.map(|((stream, trial), (before, after))| judge::verdict(stream, trial, before, after)).collect())
 }
 
-/// Takes lines away as long as what is left is still wrong.
+/// Minimises a failing input by removing lines while it still fails for the same reason.
 fn shrunk(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<String> {
     let mut smallest = stream.to_owned();
     loop {
@@ -106,7 +109,7 @@ fn shrunk(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<
     }
 }
 
-/// Returns the documents that mutants are made of: every way to write a workload, and real ones.
+/// Returns the inputs to mutate: a workload in every YAML style, and the output of real charts.
 fn seeds() -> Result<Vec<String>> {
     let mut seeds = vec![include_str!("forms.yaml").to_owned()];
     let entries = std::fs::read_dir(process::project_root().join("tests/data/streams"))?;

@@ -1,6 +1,6 @@
-//! Makes a broken or odd stream of a good one.
+//! Mutates valid multi-document YAML into invalid or unusual input.
 
-/// A row of numbers that is the same in every run.
+/// A deterministic pseudo-random number generator (`SplitMix64`).
 pub(super) struct Random(u64);
 
 impl Random {
@@ -22,13 +22,13 @@ impl Random {
     }
 }
 
-/// What a reader may stumble over.
+/// Fragments to insert, chosen to exercise a YAML parser's edge cases.
 const JUNK: [&str; 30] = [
     "\"", "'", ":", ": ", "- ", "#", " #", "&a ", "*a", "!!str ", "|\n", ">-\n", "{", "}", "[", "]", ",", "? ", "\n",
     "\r\n", "\t", " ", "---\n", "...\n", "\u{feff}", "\u{85}", "\u{2028}", "中", "<<: *a\n", "\\",
 ];
 
-/// Returns a document or two of the seeds, with up to three faults.
+/// Takes one or two documents from the seeds, and applies up to three mutations.
 pub(super) fn mutant(seeds: &[String], random: &mut Random) -> String {
     let mut stream = document(seeds, random);
     if random.below(3) == 0 {
@@ -65,7 +65,7 @@ fn fault(stream: &str, random: &mut Random) -> String {
     lines.concat()
 }
 
-/// Returns a line with another indentation, another quoting, or bytes more or less.
+/// Changes a line's indentation or scalar style, or inserts, replaces or deletes a character.
 fn changed(line: &str, kind: usize, junk: &str, random: &mut Random) -> String {
     match (kind, line.trim_end().split_once(": ")) {
         (4, _) => " ".repeat(random.below(4)) + line.strip_prefix("  ").unwrap_or(line),

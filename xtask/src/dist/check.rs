@@ -1,4 +1,4 @@
-//! What is shipped, tried as users get it: archives on the system that each is for, the lines that install them, the image, krew.
+//! Tests the release artifacts as users get them: each platform's archives, the install commands, the image and krew.
 
 use std::os::unix::fs::symlink;
 use std::path::Path;
@@ -14,7 +14,7 @@ use crate::support::system::System;
 use crate::tools::go::{self, Compiler};
 use crate::tools::scripts;
 
-/// What it needs of the machine: root for the image, whose files become the root of a process.
+/// `Namespaces` implies root, which the image test needs for `chroot`.
 pub const NEEDS: &[Need] = &[
     Need::RustToolchain,
     Need::CCompiler,
@@ -28,12 +28,12 @@ pub const NEEDS: &[Need] = &[
     Need::Python,
 ];
 
-/// Where everything is unpacked, below cargo's folder.
+/// The subdirectory of cargo's target directory into which archives are extracted.
 const PLACE: &str = "shipped";
 const URL: &str = "https://packages.example/rmq";
 const CALL: [&str; 3] = ["render", "-n", "mq"];
 
-/// Makes everything that is shipped, and tries it.
+/// Builds and tests all release artifacts.
 pub fn run() -> Result<()> {
     let shipped = ship(Profile::Dist)?;
     release::finish(&shipped.folder, Some(URL), None)?;
@@ -48,7 +48,7 @@ pub fn run() -> Result<()> {
     process::step("the list for scanners", || bill(&shipped))
 }
 
-/// The programs of each archive print what the native one prints.
+/// The programs in each archive must print the same output as the native build.
 fn programs(shipped: &Shipped, system: System, want: &[u8]) -> Result<()> {
     let name = format!("{VERSION}-{}-{}", system.os, system.arch);
     for (archive, program) in [
@@ -71,7 +71,7 @@ fn programs(shipped: &Shipped, system: System, want: &[u8]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the call of a program, with what plays its system here.
+/// Returns a command that runs a program, under Wine or QEMU if it is for another platform.
 fn started(system: System, program: &Path) -> Result<Command> {
     if system == System::here()? {
         return Ok(Command::new(program));
@@ -84,7 +84,7 @@ fn started(system: System, program: &Path) -> Result<Command> {
     Ok(command)
 }
 
-/// Older versions of Wine lack one library; Windows looks for it beside the program first.
+/// Older versions of Wine lack bcryptprimitives.dll. Windows searches the program's directory first.
 fn add_library_of_windows(program: &Path) -> Result<()> {
     let source = process::project_root().join("tests/tools/wine/bcryptprimitives.c");
     let mut compiler = Command::new("x86_64-w64-mingw32-gcc");
@@ -92,7 +92,7 @@ fn add_library_of_windows(program: &Path) -> Result<()> {
     process::output(compiler.arg("-o").arg(program.with_file_name("bcryptprimitives.dll"))).map(drop)
 }
 
-/// The lines for an installation leave a program that runs; they are typed beside the archives.
+/// The documented install commands, run in a directory with the archives, must install a working program.
 fn installed(shipped: &Shipped) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
@@ -104,7 +104,7 @@ fn installed(shipped: &Shipped) -> Result<()> {
             let path = entry?.path();
             symlink(&path, folder.join(path.file_name().unwrap_or_default()))?;
         }
-        // The folder for everybody's programs is that of this machine's user.
+        // Install into a scratch directory instead of this machine's /usr/local/bin.
         let bin = folder.join("bin");
         std::fs::create_dir_all(&bin)?;
         let lines = lines.replace("sudo ", "").replace("/usr/local/bin", &bin.display().to_string());
@@ -116,7 +116,7 @@ fn installed(shipped: &Shipped) -> Result<()> {
     Ok(())
 }
 
-/// The program runs where nothing but the files of the image is, in whichever format they are read.
+/// The program must run with only the image's files, in both the OCI and the Docker archive format.
 fn image(shipped: &Shipped, want: &[u8]) -> Result<()> {
     let archive = shipped.folder.join(format!("rmq-{VERSION}-image.tar")).display().to_string();
     let arch = System::here()?.arch;
@@ -144,7 +144,7 @@ fn in_image(image: &str, want: &[u8]) -> Result<()> {
     Ok(())
 }
 
-/// krew installs the archive by the manifest, and the program runs where krew puts it.
+/// krew must install the archive from the manifest, and the installed plugin must run.
 fn krew(shipped: &Shipped, want: &[u8]) -> Result<()> {
     let krew = go::installed("krew", go::KREW, Compiler::Quick)?;
     let home = build::new_folder(&format!("{PLACE}/krew"))?;
@@ -158,7 +158,7 @@ fn krew(shipped: &Shipped, want: &[u8]) -> Result<()> {
     Ok(())
 }
 
-/// The schema of `CycloneDX` takes the list.
+/// The SBOM must conform to the `CycloneDX` schema.
 fn bill(shipped: &Shipped) -> Result<()> {
     let judge = process::project_root().join("tests/tools/cyclonedx");
     let (python, _) = scripts::python(&judge)?;

@@ -1,4 +1,4 @@
-//! What each package holds.
+//! The contents of each package.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::support::build::{self, Profile};
 use crate::support::system::System;
 use crate::{launcher, process};
 
-/// What can complete, each with the name under which it looks for our script.
+/// Each argument of `rmq completion`, with the file name that its shell or kubectl expects.
 pub const COMPLETIONS: [(&str, &str); 5] = [
     ("bash", "rmq.bash"),
     ("zsh", "_rmq"),
@@ -21,7 +21,7 @@ pub const COMPLETIONS: [(&str, &str); 5] = [
     ("kubectl", "kubectl_complete-rmq"),
 ];
 
-/// Every package: those with programs for each of these systems, and beside Linux those that are the same everywhere.
+/// Returns the packages for these platforms. The platform-independent packages are built together with the Linux ones.
 pub fn kinds(systems: &[System]) -> Vec<Kind> {
     let kind = |name, root, system, fill| Kind { name, root, system, fill };
     let mut kinds = Vec::new();
@@ -38,7 +38,7 @@ pub fn kinds(systems: &[System]) -> Vec<Kind> {
     kinds
 }
 
-/// The plugin for Helm 3 and 4: what lies at the root of the project, and the program.
+/// The plugin for Helm 3 and 4: the plugin files from the project root without the build hooks, and the native program.
 fn helm_plugin(package: &mut Package, profile: Profile, system: System) -> Result<()> {
     let metadata = with_version("plugin.yaml")?;
     let (metadata, _) = metadata.split_once("\nhooks:").context("plugin.yaml has no hooks")?;
@@ -63,7 +63,7 @@ fn chart(package: &mut Package, _: Profile, _: System) -> Result<()> {
     add_folder(package, "", &process::project_root().join("charts/rocketmq"))
 }
 
-/// The page in one file, and the folder for a web server.
+/// The web UI, as a single HTML file and as a static site.
 fn page(package: &mut Package, profile: Profile, _: System) -> Result<()> {
     let page = crate::web::build(profile)?;
     package.copy("rmq-page.html", Mode::Plain, &page.file)?;
@@ -87,14 +87,14 @@ fn kubectl_plugin(package: &mut Package, profile: Profile, system: System) -> Re
     let rmq = build::native("rmq", profile)?;
     for (shell, name) in COMPLETIONS {
         let script = process::output(Command::new(&rmq).args(["completion", shell]))?;
-        // kubectl runs its script; the shells read theirs.
+        // kubectl executes its script, whereas shells source theirs.
         let mode = if shell == "kubectl" { Mode::Executable } else { Mode::Plain };
         package.add(&format!("completion/{name}"), mode, script);
     }
     launcher(package, "", "kubectl-rmq", profile, system)
 }
 
-/// Adds the launcher under this name, with what it runs beside it; on Windows, where it is not tested, `rmq` itself.
+/// Adds the launcher under this name, with its module. Windows gets the native `rmq`: the launcher is untested there.
 fn launcher(package: &mut Package, folder: &str, name: &str, profile: Profile, system: System) -> Result<()> {
     if system.os == "windows" {
         return native(package, folder, name, profile, system);
@@ -104,13 +104,13 @@ fn launcher(package: &mut Package, folder: &str, name: &str, profile: Profile, s
     package.copy(&format!("{folder}{}", launcher::MODULE), Mode::Plain, &built.join(launcher::MODULE))
 }
 
-/// Adds `rmq` under this name, by which it knows who calls.
+/// Adds the native `rmq` under this name, from which it detects its caller.
 fn native(package: &mut Package, folder: &str, name: &str, profile: Profile, system: System) -> Result<()> {
     let program = build::program("rmq", "rmq", profile, system)?;
     package.copy(&format!("{folder}{name}{}", system.ending()), Mode::Executable, &program)
 }
 
-/// Returns the words that Helm offers for a plugin which it cannot ask: the program itself says them now.
+/// Generates completion.yaml from the native program, because Helm cannot query a WebAssembly plugin for completions.
 fn static_completion(rmq: &Path) -> Result<String> {
     let mut text = String::from("name: rmq-wasm\ncommands:\n");
     for command in choices(rmq, &[""])? {
@@ -128,7 +128,7 @@ fn list(text: &mut String, key: &str, words: &[String]) {
     }
 }
 
-/// Returns what may stand for the last word, without the descriptions.
+/// Returns the completions for the last word, without their descriptions.
 fn choices(rmq: &Path, words: &[&str]) -> Result<Vec<String>> {
     let answer = process::output(Command::new(rmq).arg("__complete").args(words))?;
     let lines = String::from_utf8(answer)?;

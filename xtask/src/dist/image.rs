@@ -1,7 +1,7 @@
-//! The image for containers: the program for Linux and nothing else, in one file for every processor.
+//! The multi-architecture container image: only the Linux program and its licences, in a single archive.
 //!
-//! It is two formats at once, as `docker save` writes them: newer tools read index.json, and Docker without the image store
-//! of containerd reads manifest.json.
+//! Like the output of `docker save`, the archive has two formats: newer tools read index.json, and Docker without the
+//! containerd image store reads manifest.json.
 
 use std::collections::BTreeMap;
 use std::io::Read as _;
@@ -14,19 +14,19 @@ use super::{VERSION, sum_of, tar_of};
 use crate::support::build::{self, Profile};
 use crate::support::system::System;
 
-/// Where the program lies, which is on the PATH.
+/// The program's directory in the image, which is on the PATH.
 const FOLDER: &str = "usr/local/bin";
 const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
 const INDEX: &str = "application/vnd.oci.image.index.v1+json";
 const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
 const LAYER: &str = "application/vnd.oci.image.layer.v1.tar+gzip";
 
-/// The files of the image by their path.
+/// The files of the OCI image layout, by path.
 #[derive(Default)]
 struct Layout(BTreeMap<String, Vec<u8>>);
 
 impl Layout {
-    /// Adds a part under its checksum and returns what the others say of it.
+    /// Adds a blob under its digest, and returns its descriptor.
     fn add(&mut self, kind: &str, bytes: Vec<u8>) -> Value {
         let sum = sum_of(&bytes);
         let described = json!({"mediaType": kind, "digest": format!("sha256:{sum}"), "size": bytes.len()});
@@ -35,7 +35,7 @@ impl Layout {
     }
 }
 
-/// Returns the file for these systems.
+/// Returns the image archive for these platforms.
 pub fn archive(profile: Profile, systems: &[System], notices: &str) -> Result<Vec<u8>> {
     let mut layout = Layout::default();
     let (mut manifests, mut of_docker) = (Vec::new(), Vec::new());
@@ -58,7 +58,7 @@ pub fn archive(profile: Profile, systems: &[System], notices: &str) -> Result<Ve
     tar_of(layout.0.iter().map(|(path, bytes)| (path.clone(), Mode::Plain, bytes.as_slice())), Vec::new())
 }
 
-/// Adds the image for a system; returns what both formats say of it.
+/// Adds the image for one platform, and returns its entries for the OCI index and for Docker's manifest.json.
 fn add_system(layout: &mut Layout, system: System, layer: Vec<u8>) -> Result<(Value, Value)> {
     let mut unpacked = Vec::new();
     flate2::read::GzDecoder::new(layer.as_slice()).read_to_end(&mut unpacked)?;

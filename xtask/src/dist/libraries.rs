@@ -1,4 +1,4 @@
-//! The libraries of others in what is shipped: their licences, which go into every package, and a list for scanners.
+//! The third-party libraries in the release: their licence notices, which every package contains, and the SBOM.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -11,10 +11,10 @@ use super::VERSION;
 use crate::process;
 use crate::support::npm;
 
-/// The crates of which something is shipped.
+/// The workspace crates that are released.
 const SHIPPED: [&str; 4] = ["rmq", "rmq-helm-wasm", "rmq-launcher", "rmq-web"];
 
-/// What is in every program, and in no list of cargo.
+/// The header of the notices, with the libraries that cargo does not list.
 const ALWAYS: &str = "\
 rmq contains the work of others, listed here with its licences.
 
@@ -22,10 +22,10 @@ Rust's standard library (MIT OR Apache-2.0), https://www.rust-lang.org
 musl in the programs for Linux (MIT), Copyright (c) 2005-2020 Rich Felker, et al., https://musl.libc.org
 ";
 
-/// One of them.
+/// A third-party crate or npm package.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Library {
-    /// Where it comes from, in the words of scanners: `pkg:cargo/serde@1.0.0`.
+    /// The package URL, such as `pkg:cargo/serde@1.0.0`.
     address: String,
     name: String,
     version: String,
@@ -33,7 +33,7 @@ pub struct Library {
     folder: PathBuf,
 }
 
-/// Returns all of them in their order.
+/// Returns all libraries, sorted by package URL.
 pub fn all() -> Result<BTreeSet<Library>> {
     let mut all = crates()?;
     npm::install()?;
@@ -43,7 +43,7 @@ pub fn all() -> Result<BTreeSet<Library>> {
     Ok(all)
 }
 
-/// Returns what is compiled in on any system: no tests, no build scripts, no macros.
+/// Returns the crates that are linked on any platform, excluding dev and build dependencies and procedural macros.
 fn crates() -> Result<BTreeSet<Library>> {
     let mut tree = process::cargo();
     tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--target=all", "--prefix=none", "--format={p}"]);
@@ -63,7 +63,7 @@ fn crates() -> Result<BTreeSet<Library>> {
     Ok(packages.iter().filter(is_shipped).map(of).collect())
 }
 
-/// Returns what the page is built with and contains.
+/// Returns the web UI's npm packages, excluding dev dependencies.
 fn modules(lock: &Value, www: &Path) -> Result<Vec<Library>> {
     let packages = lock["packages"].as_object().context("package-lock.json lists no packages")?;
     let is_shipped = |(path, package): &(&String, &Value)| !path.is_empty() && package["dev"] != true;
@@ -87,7 +87,7 @@ fn text(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_default().to_owned()
 }
 
-/// Returns the text with every licence, each once.
+/// Returns NOTICES.txt, which contains each distinct licence text once.
 pub fn notices(libraries: &BTreeSet<Library>) -> Result<String> {
     let mut of_text: BTreeMap<String, Vec<&Library>> = BTreeMap::new();
     let mut notices = ALWAYS.to_owned();
@@ -104,7 +104,7 @@ pub fn notices(libraries: &BTreeSet<Library>) -> Result<String> {
     Ok(notices)
 }
 
-/// Returns the texts of the licences in a folder.
+/// Returns the contents of the licence files in a directory.
 fn licences(folder: &Path) -> Result<Vec<String>> {
     let mut texts = Vec::new();
     for entry in std::fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))? {
@@ -118,7 +118,7 @@ fn licences(folder: &Path) -> Result<Vec<String>> {
     Ok(texts)
 }
 
-/// Returns the list for scanners, in the format `CycloneDX`.
+/// Returns the software bill of materials (SBOM) in `CycloneDX` format.
 pub fn bill(libraries: &BTreeSet<Library>) -> Value {
     let component = |library: &Library| {
         json!({

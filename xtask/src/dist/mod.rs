@@ -1,6 +1,6 @@
-//! `cargo xtask dist`: what is shipped, in target/packages: a folder and an archive for each package.
+//! `cargo xtask dist`: builds the release in target/packages, with an archive for each package.
 //!
-//! The same sources make the same bytes again. The version stands in Cargo.toml and nowhere else.
+//! The build is reproducible. The version is defined only in Cargo.toml.
 
 pub mod check;
 mod contents;
@@ -22,20 +22,19 @@ use crate::support::system::System;
 pub use contents::COMPLETIONS;
 use package::{Mode, Package, Root, tar_of};
 
-/// The version of everything that is shipped.
+/// The version of all release artifacts.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The file that holds the checksum of every archive.
+/// The name of the file with the checksums of all archives.
 pub const CHECKSUMS: &str = "SHA256SUMS";
 
-/// What is shipped, once it is made.
+/// The built release artifacts.
 pub struct Shipped {
-    /// The folder that holds all of it.
     pub folder: PathBuf,
 }
 
 impl Shipped {
-    /// Returns the folder of a package.
+    /// Returns the directory with the unpacked files of a package.
     pub fn package(&self, name: &str) -> PathBuf {
         self.folder.join(name)
     }
@@ -46,14 +45,14 @@ impl Shipped {
     }
 }
 
-/// Puts into a package what belongs there.
+/// A function that adds a package's files.
 type Fill = fn(&mut Package, Profile, System) -> Result<()>;
 
-/// One package, before it is filled.
+/// The definition of a package.
 struct Kind {
     name: &'static str,
     root: Root,
-    /// The system of its programs: none where the package runs on every system.
+    /// `None` if the package is platform-independent.
     system: Option<System>,
     fill: Fill,
 }
@@ -65,7 +64,7 @@ impl Kind {
         kind.with_context(|| format!("no package `{name}`"))
     }
 
-    /// Returns the package with programs of this profile.
+    /// Builds the package's programs with this profile, and collects its files.
     fn filled(&self, profile: Profile) -> Result<Package> {
         let mut package = Package::new(self.name)?;
         let system = self.system.map_or_else(System::here, Ok)?;
@@ -73,7 +72,7 @@ impl Kind {
         Ok(package)
     }
 
-    /// Returns the name of the archive: `NAME-VERSION….tgz`, from which Helm takes off all behind the name.
+    /// Returns the archive's file name. Helm derives the plugin name from the part before the version.
     fn archive(&self) -> String {
         let system = self.system.map_or_else(String::new, |system| format!("-{}-{}", system.os, system.arch));
         let ending = if self.root == Root::Top { "tar.gz" } else { "tgz" };
@@ -81,15 +80,15 @@ impl Kind {
     }
 }
 
-/// What building for other systems needs.
+/// The prerequisites for cross-compiling on Linux.
 const NEEDS: &[Need] = &[Need::RustToolchain, Need::CCompiler, Need::CrossCompilers, Need::Node, Need::Npm];
 
-/// Makes what is shipped and prints where it lies.
+/// Builds the release, and prints its checksums and directory.
 pub fn run(args: &[String]) -> Result<()> {
     if !args.is_empty() {
         bail!("usage: cargo xtask dist");
     }
-    // Apple's tools build for all of their machines.
+    // Apple's toolchain already targets both macOS architectures.
     prerequisites::demand(if cfg!(target_os = "linux") { NEEDS } else { &[] })?;
     let shipped = ship(Profile::Dist)?;
     release::finish(&shipped.folder, None, None)?;
@@ -98,7 +97,7 @@ pub fn run(args: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// Makes what is shipped for every system that this machine builds for, from programs of this profile.
+/// Builds the packages for every platform that this machine can target. On Linux, adds the image and the SBOM.
 fn ship(profile: Profile) -> Result<Shipped> {
     let systems = System::built_here();
     let libraries = libraries::all()?;
@@ -114,9 +113,9 @@ fn ship(profile: Profile) -> Result<Shipped> {
     Ok(shipped)
 }
 
-/// Makes every package of these systems from programs of this profile; what is shipped has the licences of others.
+/// Builds every package for these platforms. Releases pass the third-party licences as `notices`.
 ///
-/// Those that run here are there as folders too.
+/// Packages that run on this machine are also written as directories.
 pub fn make(profile: Profile, systems: &[System], notices: Option<&str>) -> Result<Shipped> {
     let folder = build::target().join("packages").join(profile.name());
     build::emptied(&folder)?;
@@ -133,16 +132,16 @@ pub fn make(profile: Profile, systems: &[System], notices: Option<&str>) -> Resu
     Ok(Shipped { folder })
 }
 
-/// Makes one package alone and returns the folder with what its archive holds, in target/packages beside those of others.
+/// Builds one package's archive, extracts it below target/packages/`subdir`, and returns the package's directory.
 ///
-/// What asks a real program about a package asks about this: no file gets there on another way than to a user.
+/// Conformance tests use this, so that they get their files the same way as users do.
 pub fn unpacked(name: &str, profile: Profile, asker: &str) -> Result<PathBuf> {
     let kind = Kind::named(name)?;
     let parent = build::target().join("packages").join(asker);
     package::unpack(&kind.filled(profile)?.archive(kind.root)?, kind.root, &parent, name)
 }
 
-/// Makes one package alone and writes its archive into a folder, under the name that users know.
+/// Builds one package, and writes its archive to a directory under its release file name.
 pub fn archive(name: &str, profile: Profile, folder: &Path) -> Result<()> {
     let kind = Kind::named(name)?;
     write(&folder.join(kind.archive()), &kind.filled(profile)?.archive(kind.root)?)
@@ -160,7 +159,7 @@ fn write(path: &Path, bytes: &[u8]) -> Result<()> {
     std::fs::write(path, bytes).with_context(|| format!("cannot write {}", path.display()))
 }
 
-/// Returns a text of the project with the version in its place.
+/// Reads a file of the project, and substitutes `{version}`.
 pub fn with_version(path: &str) -> Result<String> {
     let path = process::project_root().join(path);
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;

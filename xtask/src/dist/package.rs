@@ -1,4 +1,4 @@
-//! A package while it is put together: files by their path, then a folder and an archive of the same bytes.
+//! An in-memory package, which can be written as a directory or as a reproducible archive.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -9,12 +9,10 @@ use flate2::{Compression, GzBuilder};
 
 use crate::process;
 
-/// What may be done with a file.
+/// The permissions of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// It is read.
     Plain,
-    /// It is run.
     Executable,
 }
 
@@ -27,31 +25,31 @@ impl Mode {
     }
 }
 
-/// Where the files of a package lie in its archive.
+/// Where the files of a package are in its archive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Root {
-    /// In a folder that is named like the package, as Helm wants it.
+    /// In a directory named after the package, as Helm expects.
     Folder,
-    /// At the top, as krew wants it.
+    /// At the top level, as krew expects.
     Top,
 }
 
-/// Files by their path from the package's root, with `/` on every system.
+/// Files by their path relative to the package root, with `/` as the separator on every platform.
 pub struct Package {
-    /// The name, which is also that of its folder.
+    /// The name of the package and of its directory.
     pub name: &'static str,
     files: BTreeMap<String, (Mode, Vec<u8>)>,
 }
 
 impl Package {
-    /// Returns a package that holds the licence and nothing else: no package goes without.
+    /// Returns a package that contains only LICENSE, which every package must have.
     pub fn new(name: &'static str) -> Result<Self> {
         let mut package = Self { name, files: BTreeMap::new() };
         package.copy("LICENSE", Mode::Plain, &process::project_root().join("LICENSE"))?;
         Ok(package)
     }
 
-    /// Adds a file of these bytes.
+    /// Adds a file with these contents.
     pub fn add(&mut self, path: &str, mode: Mode, bytes: impl Into<Vec<u8>>) {
         self.files.insert(path.to_owned(), (mode, bytes.into()));
     }
@@ -63,7 +61,7 @@ impl Package {
         Ok(())
     }
 
-    /// Writes the files into a folder of the package's name and returns it.
+    /// Writes the files to a subdirectory of `parent` that is named after the package, and returns its path.
     pub fn write(&self, parent: &Path) -> Result<PathBuf> {
         let folder = parent.join(self.name);
         for (path, (mode, bytes)) in &self.files {
@@ -75,7 +73,7 @@ impl Package {
         Ok(folder)
     }
 
-    /// Returns a compressed archive that depends on the files alone: not on when, where or by whom it is made.
+    /// Returns a gzipped tar archive that depends only on the files, not on the time, host or user.
     pub fn archive(&self, root: Root) -> Result<Vec<u8>> {
         let gzip = GzBuilder::new().mtime(0).operating_system(255).write(Vec::new(), Compression::best());
         let prefix = match root {
@@ -87,7 +85,7 @@ impl Package {
     }
 }
 
-/// Writes an archive of these files, which says nothing else about this machine either.
+/// Writes a tar archive of these files, with zero owners and timestamps.
 pub fn tar_of<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])>, out: W) -> Result<W> {
     let mut archive = tar::Builder::new(out);
     for (path, mode, bytes) in files {
@@ -102,7 +100,7 @@ pub fn tar_of<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])
     Ok(archive.into_inner()?)
 }
 
-/// Unpacks an archive in place of what was there and returns the folder with the package's files.
+/// Extracts an archive to `parent/name`, replacing earlier contents, and returns that directory.
 pub fn unpack(archive: &[u8], root: Root, parent: &Path, name: &str) -> Result<PathBuf> {
     let folder = parent.join(name);
     crate::support::build::emptied(&folder)?;
@@ -147,7 +145,7 @@ mod tests {
     #[test]
     fn nothing_of_this_machine_enters_an_archive() {
         let bytes = package(&["plugin.yaml", "bin/rmq"]).archive(Root::Folder).unwrap();
-        // The time and the system in the head of gzip.
+        // The timestamp and operating system fields of the gzip header.
         assert_eq!((&bytes[4..8], bytes[9]), (&[0; 4][..], 255));
         let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&bytes[..]));
         let mut seen = Vec::new();

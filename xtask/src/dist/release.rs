@@ -1,4 +1,4 @@
-//! `cargo xtask release`: what belongs to the archives of all systems, once they lie in one folder.
+//! `cargo xtask release`: adds checksums, the krew manifest and signatures to a directory with all platforms' archives.
 
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
@@ -12,14 +12,14 @@ use anyhow::{Context, Result, bail, ensure};
 use super::{CHECKSUMS, VERSION, sum_of, with_version, write};
 use crate::process;
 
-/// What krew reads.
+/// The file name of the krew manifest.
 const KREW: &str = "rmq.yaml";
-/// The endings of what a signature makes.
+/// The extensions of the files that signing creates.
 const SIGNED: [&str; 3] = ["prov", "asc", "gpg"];
-/// The files by which Helm knows a plugin and a chart.
+/// The metadata files of Helm plugins and charts.
 const METADATA: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
 
-/// Writes it.
+/// Runs the task, and prints the checksums.
 pub fn run(args: &[String]) -> Result<()> {
     let (folder, url, key) = match args {
         [folder, url] => (Path::new(folder), url, None),
@@ -32,7 +32,7 @@ pub fn run(args: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// Writes the manifest for krew, if the address of the archives is known, the checksums, and the signatures of a key.
+/// Writes the checksums. With a download `url`, also writes the krew manifest; with a `key`, also the signatures.
 pub fn finish(folder: &Path, url: Option<&str>, key: Option<&str>) -> Result<()> {
     let mut sums = sums(folder)?;
     if let Some(url) = url {
@@ -48,7 +48,7 @@ pub fn finish(folder: &Path, url: Option<&str>, key: Option<&str>) -> Result<()>
     let Some(key) = key else { return Ok(()) };
     for (name, sum) in sums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz"))) {
         if let Some(metadata) = metadata(&folder.join(name))? {
-            // Helm reads what is signed up to these dots, and then the checksum.
+            // A Helm provenance file has the metadata, then `...`, then the checksums.
             let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{sum}\n");
             write(&folder.join(format!("{name}.prov")), &gpg(key, "--clearsign", text.into())?)?;
         }
@@ -58,7 +58,7 @@ pub fn finish(folder: &Path, url: Option<&str>, key: Option<&str>) -> Result<()>
     write(&folder.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", key]))?)
 }
 
-/// Returns the checksum of each file that is shipped.
+/// Returns the checksum of each release file, excluding checksums and signatures.
 fn sums(folder: &Path) -> Result<BTreeMap<String, String>> {
     let mut sums = BTreeMap::new();
     for entry in fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))? {
@@ -72,9 +72,9 @@ fn sums(folder: &Path) -> Result<BTreeMap<String, String>> {
     Ok(sums)
 }
 
-/// Returns the manifest with each archive that krew installs.
+/// Returns the krew manifest, with one platform entry for each `kubectl-rmq` archive.
 fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
-    // On GitHub, releases lie below the project.
+    // On GitHub, the release URL starts with the project's home page.
     let home = url.split("/releases/").next().unwrap_or(url);
     let template = with_version("packaging/krew/rmq.yaml")?.replace("{url}", url).replace("{home}", home);
     let (head, platform) = template.split_once("  - selector").context("the manifest for krew has no platform")?;
@@ -91,7 +91,7 @@ fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
     Ok(manifest)
 }
 
-/// Returns what an archive tells Helm about itself, if it is one for Helm.
+/// Returns the plugin.yaml or Chart.yaml in an archive, if it has one.
 fn metadata(archive: &Path) -> Result<Option<String>> {
     let mut files = tar::Archive::new(flate2::read::GzDecoder::new(fs::File::open(archive)?));
     for file in files.entries()? {

@@ -1,6 +1,6 @@
-//! Full disks, mounts and files that nobody may change, for the native program and the launcher alike.
+//! Tests the native program and the launcher with full disks, bind mounts and immutable files.
 //!
-//! Each script runs as root with mounts of its own, which go with it.
+//! Each script runs as root in its own mount namespace, so its mounts disappear when it exits.
 
 use std::fs;
 use std::path::Path;
@@ -11,11 +11,11 @@ use anyhow::{Context as _, Result, ensure};
 use super::{NAMES, first_difference, same::PRELUDE, start};
 use crate::support::build::{self, Profile};
 
-/// `disk` is a disk of its own, `fill` leaves no room on it.
+/// Mounts a small tmpfs at `disk`, and defines `fill`, which uses up its space.
 const DISK: &str =
     "mkdir disk; mount -t tmpfs -o size=1m tmpfs disk; fill() { cat /dev/zero > disk/zeros; } 2> /dev/null\n";
 
-/// A script, and parts of what it prints in their order.
+/// Each script, with substrings of its expected output in order.
 const SCRIPTS: &[(&str, &[&str])] = &[
     (
         "fill; rmq init -q disk/new.yaml; ls -A disk; rm disk/zeros; rmq init -q disk/new.yaml; ls -A disk",
@@ -36,7 +36,7 @@ const SCRIPTS: &[(&str, &[&str])] = &[
         &["cannot replace `out/Service-rocketmq-console.yaml`: it is in use", "old file is untouched", "\nout/Service-rocketmq-console.yaml\n0\n"],
     ),
     (
-        // Not every file system knows files that nobody may change.
+        // Not every file system supports the immutable attribute.
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml
          chattr +i $held 2> /dev/null || mount --bind $held $held
          rmq render -n new --output-dir out | sed 's/: .*//'; chattr -i $held 2> /dev/null; grep -L 'namespace: new' out/Service*",
@@ -74,7 +74,7 @@ pub fn check() -> Result<()> {
     Ok(())
 }
 
-/// Runs a script in a new folder and returns what it prints.
+/// Runs a script in a new directory, and returns its output.
 fn run(program: &Path, script: &str) -> Result<String> {
     let folder = std::env::temp_dir().join(format!("rmq-faults-{}", std::process::id()));
     fs::create_dir(&folder)?;

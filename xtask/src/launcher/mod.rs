@@ -1,4 +1,4 @@
-//! The launcher with what it runs: `kubectl-rmq`, `rmq-post-renderer` and the precompiled `rmq.cwasm` in one folder.
+//! Builds and tests the launcher: `kubectl-rmq`, `rmq-post-renderer` and the precompiled `rmq.cwasm` in one directory.
 
 pub mod faults;
 mod same;
@@ -12,15 +12,15 @@ use crate::support::build::{self, Profile};
 use crate::support::system::System;
 use crate::{cache, process};
 
-/// The program under the names by which kubectl and Helm find it.
+/// The file names under which kubectl and Helm find the launcher.
 ///
-/// The second is a copy: Helm 4 does not install a plugin whose folder holds a link.
+/// The second is a copy, because Helm 4 rejects a plugin directory that contains a symbolic link.
 pub const NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
 
-/// What the program runs: it looks for this name beside itself.
+/// The precompiled module, which the launcher loads from its own directory.
 pub const MODULE: &str = "rmq.cwasm";
 
-/// Builds everything for this machine and returns the folder: `target/launcher` for what is shipped.
+/// Builds the launcher and its module for this machine. Returns their directory: `target/launcher` for releases.
 pub fn build(profile: Profile) -> Result<PathBuf> {
     let folder = build::target().join(match profile {
         Profile::Dev | Profile::Guest => "launcher-dev",
@@ -32,7 +32,7 @@ pub fn build(profile: Profile) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Builds everything for a system and returns the folder.
+/// Builds the launcher and its module for a platform, and returns their directory.
 pub fn build_for(system: System, profile: Profile) -> Result<PathBuf> {
     if system == System::here()? {
         return build(profile);
@@ -56,7 +56,7 @@ fn fill(folder: &Path, profile: Profile, system: System) -> Result<()> {
     })
 }
 
-/// Holds the launcher against the native program, a hostile guest, and files that must not be run.
+/// Compares the launcher with the native program, and tests it with a hostile guest and invalid modules.
 pub fn check() -> Result<()> {
     let (native, folder) = (build::native("rmq", Profile::Dev)?, build(Profile::Dev)?);
     let launcher = folder.join(NAMES[0]);
@@ -72,7 +72,7 @@ pub fn check() -> Result<()> {
     process::step("the same calls", || same::check(&native, &launcher))
 }
 
-/// Puts a copy in the place of a program, unless it is the same: another process may run it.
+/// Replaces an executable unless it is unchanged. Unlinks it first, because another process may be running it.
 fn replace(from: &Path, to: &Path) -> Result<()> {
     if std::fs::read(to).is_ok_and(|there| std::fs::read(from).is_ok_and(|new| new == there)) {
         return Ok(());
@@ -82,7 +82,7 @@ fn replace(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// A module that wants a function which the launcher does not give is seen here, not by a user.
+/// Runs the launcher once, so that the build fails if the module imports a function that the launcher lacks.
 fn prove_that_it_runs(folder: &Path) -> Result<()> {
     for name in NAMES {
         let printed = process::output(std::process::Command::new(folder.join(name)).arg("--help"))?;
@@ -91,12 +91,12 @@ fn prove_that_it_runs(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the first lines of a text that is shown to a person.
+/// Returns the first 20 lines of a text, for an error message.
 fn start(text: &str) -> String {
     text.lines().take(20).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the first line in which the launcher differs.
+/// Describes the first line in which the launcher's output differs.
 fn first_difference(native: &str, launcher: &str) -> String {
     let ends = |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
     let (native, launcher) = (ends(native), ends(launcher));

@@ -1,7 +1,7 @@
-//! The launcher beside the native program: the same calls in the same folder, with everything that a shell can do to
-//! them, and what they print, how they end and what they leave behind.
+//! Runs the same shell scripts with the launcher and with the native program, and compares their output, exit codes and
+//! resulting files.
 //!
-//! As root both run as a user without rights, because root may read everything.
+//! If xtask runs as root, the scripts run as an unprivileged user, because root bypasses file permissions.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -15,24 +15,23 @@ use anyhow::{Context, Result, ensure};
 use super::{MODULE, NAMES, first_difference, start};
 mod calls;
 
-/// The user whom nothing belongs to.
+/// The uid and gid of the user `nobody`.
 const NOBODY: u32 = 65_534;
 
-/// So many seconds a script may take.
 const LONGEST: &str = "60";
 
-/// What stands before every script: `as` gives the program a name, `rmq` is it under its usual one.
+/// Precedes every script. `as NAME …` runs the program with NAME as `argv[0]`, and `rmq` runs it under its usual name.
 pub(super) const PRELUDE: &str =
     "set -m; exec 2>&1; as() { (exec -a \"$1\" \"$PROGRAM\" \"${@:2}\"); }; rmq() { as rmq \"$@\"; }\n";
 
-/// Values of a cluster whose names somebody must make resolve.
+/// Values for a three-node cluster that advertises host names, which clients must be able to resolve.
 const NAMES_OF_THREE: &[u8] = b"external: {type: nodePort, advertise: name}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
-/// What came of a script: what was printed, with the exit code, and what the folder holds.
+/// The result of a script: its output with the exit code, and the contents of its directory.
 type Seen = (String, BTreeMap<PathBuf, String>);
 
-/// Runs every script with both programs; fails where they differ or where the native one does not do what it should.
+/// Runs every script with both programs. Fails if they differ, or if the native output lacks the expected text.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     let place = Place::make(native, launcher)?;
     let mut wrong = Vec::new();
@@ -61,12 +60,12 @@ fn difference(native: &Seen, launcher: &Seen) -> String {
     first_difference(&native.0, &launcher.0)
 }
 
-/// A folder that any user can reach: the programs, and a folder that every call finds as new.
+/// A world-readable directory with the programs, and a working directory that is recreated for each script.
 struct Place {
     root: PathBuf,
 }
 
-/// Returns a shell that hears every signal, whoever started these checks, and that does not wait for ever.
+/// Returns a bash command. On Linux it has a timeout, and resets signals that the parent process may have ignored.
 fn fresh_bash() -> Command {
     if !cfg!(target_os = "linux") {
         return Command::new("bash");
@@ -101,7 +100,7 @@ impl Place {
         Ok((String::from_utf8_lossy(&output.stdout).into_owned(), left))
     }
 
-    /// Makes the folder anew and returns it.
+    /// Recreates the working directory, and returns its path.
     fn folder(&self) -> Result<PathBuf> {
         let folder = self.root.join("place");
         let outside = self.root.join("outside");
@@ -151,7 +150,7 @@ impl Place {
     }
 }
 
-/// Lets the files belong to the user as whom the programs run.
+/// If running as root, recursively gives the files to the user that runs the scripts.
 fn hand_over(path: &Path) -> Result<()> {
     if !nix::unistd::geteuid().is_root() {
         return Ok(());
@@ -163,7 +162,7 @@ fn hand_over(path: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Collects what a folder holds: texts, where links lead, and nothing of what is closed.
+/// Records a directory's files and link targets recursively, without the contents of unreadable entries.
 fn collect(root: &Path, folder: &Path, left: &mut BTreeMap<PathBuf, String>) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();

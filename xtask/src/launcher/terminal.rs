@@ -1,4 +1,4 @@
-//! The launcher on a terminal: colours, next steps and questions, as the native program has them.
+//! Compares the launcher with the native program on a terminal: colours, next steps and interactive prompts.
 
 use std::fs::File;
 use std::io::{Read as _, Write as _};
@@ -13,8 +13,8 @@ use nix::sys::termios::{LocalFlags, SetArg, tcgetattr, tcsetattr};
 use super::{first_difference, start};
 use crate::process;
 
-/// A call, what a person types, and a part of what is seen. The end of the input comes last, so that a new question does
-/// not wait for ever.
+/// The arguments, the typed input, and a substring of the output. Interactive input ends with Ctrl-D, so that an
+/// unexpected prompt cannot hang the test.
 const SESSIONS: &[(&str, &str, &str)] = &[
     ("render -f examples/by-address.yaml", "", "Send a message and read it back"),
     ("coredns rewrite -f examples/three-nodes.yaml", "", "dnsPolicy: ClusterFirstWithHostNet"),
@@ -38,7 +38,7 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
 
 fn session(program: &Path, call: &str, typed: &str) -> Result<String> {
     let terminal = openpty(None, None)?;
-    // An echo would stand before or after the program's first words, as it happens.
+    // Disable echo, because its order relative to the program's first output is not deterministic.
     let mut silent = tcgetattr(&terminal.slave)?;
     silent.local_flags.remove(LocalFlags::ECHO);
     tcsetattr(&terminal.slave, SetArg::TCSANOW, &silent)?;
@@ -50,7 +50,7 @@ fn session(program: &Path, call: &str, typed: &str) -> Result<String> {
     let mut master = File::from(terminal.master);
     master.write_all(typed.as_bytes())?;
     let mut seen = Vec::new();
-    // The last one to close the other side ends the reading, with an error on Linux.
+    // The read ends when the other side of the terminal is closed. Linux reports that as an error.
     let _ = master.read_to_end(&mut seen);
     let status = child.wait()?;
     Ok(format!("{}\n{status}", String::from_utf8_lossy(&seen)))

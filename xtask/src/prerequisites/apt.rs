@@ -1,4 +1,4 @@
-//! System packages: installed as root on Debian and Ubuntu, named elsewhere.
+//! Installs system packages when running as root on Debian or Ubuntu. Otherwise, tells the user what to install.
 
 use std::cell::Cell;
 use std::process::Command;
@@ -8,25 +8,25 @@ use anyhow::Result;
 use super::version::{self, Version};
 use crate::process;
 
-/// Says how packages come onto this machine.
+/// The package manager of this machine.
 pub struct Packages {
     kind: Kind,
     updated: Cell<bool>,
 }
 
-/// What can be done about a missing package.
+/// Whether this process can install a missing package.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Debian or Ubuntu, and we may install.
+    /// Debian or Ubuntu, running as root.
     AptAsRoot,
-    /// Debian or Ubuntu, but somebody else has to run the line.
+    /// Debian or Ubuntu without root: the user must run the command.
     Apt,
-    /// Another system.
+    /// A system without apt.
     Other,
 }
 
 impl Packages {
-    /// Returns what this machine allows.
+    /// Detects the distribution, and whether this process runs as root.
     pub fn here() -> Self {
         let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
         let apt = is_debian_like(&release) && process::is_available("apt-get");
@@ -38,21 +38,21 @@ impl Packages {
         self.kind == Kind::AptAsRoot
     }
 
-    /// Returns the version of a package that an installation would bring.
+    /// Returns the version of a package that apt would install.
     pub fn candidate(&self, package: &str) -> Option<Version> {
         self.update().ok()?;
         let policy = process::output(Command::new("apt-cache").args(["policy", package])).ok()?;
         version::parse_candidate(&String::from_utf8_lossy(&policy))
     }
 
-    /// Installs the packages and says so.
+    /// Installs the packages, and prints their names.
     pub fn install(&self, packages: &[&str]) -> Result<()> {
         self.update()?;
         eprintln!("    installing the system packages {}", packages.join(", "));
         process::output(&mut apt_get(&[&["install", "-y", "--no-install-recommends"], packages].concat())).map(drop)
     }
 
-    /// Returns the line that brings the packages, for a person to run.
+    /// Returns the instruction that tells a user how to install the packages.
     pub fn line(&self, program: &str, packages: &[&str]) -> String {
         match self.kind {
             Kind::Other => format!("install {program} from its makers or with the system's package manager"),
@@ -83,7 +83,7 @@ fn kind(apt: bool, root: bool) -> Kind {
     }
 }
 
-/// Reads `/etc/os-release`: the system itself or one of those that it is like.
+/// Returns whether `ID` or `ID_LIKE` in the contents of `/etc/os-release` names Debian or Ubuntu.
 fn is_debian_like(release: &str) -> bool {
     let families =
         release.lines().filter_map(|line| line.strip_prefix("ID=").or_else(|| line.strip_prefix("ID_LIKE=")));

@@ -1,4 +1,4 @@
-//! A Chromium: Debian's, or whatever is on the path.
+//! Finds Chromium or Chrome on the PATH, or installs Debian's package.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,14 +9,14 @@ use super::Lack;
 use super::apt::Packages;
 use crate::process;
 
-/// Names the program, where it is none of those that we look for.
+/// The environment variable that overrides the browser's path.
 const VARIABLE: &str = "RMQ_CHROMIUM";
-/// In the order in which they are taken; Ubuntu's `chromium-browser` may be a script that only asks for a snap.
+/// In order of preference. Ubuntu's `chromium-browser` may be a stub that only asks for a snap.
 const PROGRAMS: [&str; 4] = ["chromium", "google-chrome", "google-chrome-stable", "chromium-browser"];
-/// Chinese text of the page needs a font for screenshots.
+/// Screenshots of the Chinese web UI need a CJK font.
 const PACKAGES: [&str; 2] = ["chromium", "fonts-noto-cjk"];
 
-/// Returns the program.
+/// Returns the path of the browser.
 pub fn program() -> Result<PathBuf> {
     let named = std::env::var_os(VARIABLE).map(PathBuf::from);
     named.filter(works).or_else(found).context("no Chromium on the path")

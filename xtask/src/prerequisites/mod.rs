@@ -1,4 +1,4 @@
-//! What a step needs of the machine: looked for, installed where that is ours to do, else named with the way to get it.
+//! Checks what tasks require of the host. Installs what is missing if possible, or tells the user how to get it.
 
 mod apt;
 pub mod chromium;
@@ -18,10 +18,10 @@ use apt::Packages;
 use programs::{PROGRAMS, Requirement};
 use version::Version;
 
-/// Debian's Firefox: the program, and the package that has it.
+/// The name of Debian's Firefox executable, and of its package.
 pub const FIREFOX: &str = "firefox-esr";
 
-/// One thing that a step needs.
+/// Something that a step requires of the host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Need {
     /// The wasm targets and components of rust-toolchain.toml.
@@ -30,25 +30,25 @@ pub enum Need {
     CCompiler,
     /// A C++ compiler, for libFuzzer.
     CxxCompiler,
-    /// C compilers for the other systems that programs are shipped for.
+    /// C cross-compilers for the other release platforms.
     CrossCompilers,
-    /// What runs programs of other systems.
+    /// QEMU and Wine, which run the programs for other platforms.
     Emulators,
     /// `GnuPG`, which signs releases.
     Gpg,
-    /// What reads container images.
+    /// skopeo, which reads container images.
     Skopeo,
     /// Node.js.
     Node,
     /// Node's package manager.
     Npm,
-    /// The real browser.
+    /// The main browser for the web UI tests.
     Chromium,
-    /// Another one.
+    /// A second browser for the web UI tests.
     Firefox,
-    /// Python, with what makes virtual environments.
+    /// Python with `venv`.
     Python,
-    /// The Go tools.
+    /// The Go toolchain.
     Go,
     /// A JDK.
     Jdk,
@@ -56,22 +56,22 @@ pub enum Need {
     Maven,
     /// The linter for shell scripts.
     ShellCheck,
-    /// The program of OpenSSL, which makes certificates and speaks TLS for scripts.
+    /// The `openssl` command, which scripts use for certificates and TLS connections.
     OpenSsl,
     /// Prometheus with promtool.
     Prometheus,
-    /// Namespaces of the kernel, root's right to make them, and the programs for it.
+    /// Root privileges to create Linux namespaces, and the programs that configure them.
     Namespaces,
     /// Cgroups, overlay mounts, and the package managers that provide the kubelet and containerd.
     RealNodes,
 }
 
-/// A need that is not met: what is wrong, and what to do about it.
+/// A prerequisite that is not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lack {
-    /// What was looked for and what was found.
+    /// What is missing or too old.
     pub why: String,
-    /// The way to get it.
+    /// How the user can fix it.
     pub how: String,
 }
 
@@ -81,7 +81,7 @@ impl fmt::Display for Lack {
     }
 }
 
-/// Fails when one of them is not met: for a task that can do nothing without.
+/// Installs missing prerequisites if possible, and fails if one remains unmet.
 pub fn demand(needs: &[Need]) -> anyhow::Result<()> {
     if let Err(lack) = Needs::new().provide(needs) {
         bail!("{lack}");
@@ -89,19 +89,18 @@ pub fn demand(needs: &[Need]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The needs of this run; each is looked for once.
+/// Checks prerequisites, and caches each result for the rest of the run.
 pub struct Needs {
     packages: Packages,
     known: RefCell<BTreeMap<Need, Result<(), Lack>>>,
 }
 
 impl Needs {
-    /// Returns the needs, none of them looked for yet.
     pub fn new() -> Self {
         Self { packages: Packages::here(), known: RefCell::default() }
     }
 
-    /// Makes sure that all of them are met; says what is lacking.
+    /// Installs missing prerequisites if possible, and returns the first one that remains unmet.
     pub fn provide(&self, needs: &[Need]) -> Result<(), Lack> {
         needs.iter().try_for_each(|need| self.provide_one(*need))
     }
@@ -122,18 +121,18 @@ impl Needs {
     }
 }
 
-/// What to do about a program.
+/// What to do about a required program.
 #[derive(Debug, PartialEq, Eq)]
 enum Decision {
-    /// It is there.
+    /// A suitable version is installed.
     Use,
-    /// Install it.
+    /// The package manager offers a suitable version.
     Install,
-    /// Do without.
+    /// No suitable version is available.
     Lack,
 }
 
-/// Decides by what was found, and by what an installation would bring (asked only when we may install).
+/// Calls `offered`, which queries the package manager, only if the installed version is missing or too old.
 fn decide(found: Option<Version>, least: Version, offered: impl FnOnce() -> Option<Version>) -> Decision {
     if found.is_some_and(|version| version >= least) {
         return Decision::Use;
@@ -159,7 +158,7 @@ impl Requirement {
         if met { Ok(()) } else { Err(self.lack(found, packages)) }
     }
 
-    /// Returns the oldest version that the probes print, or nothing when one of them is missing.
+    /// Returns the oldest version that the probes print, or `None` if one of them fails.
     fn find(&self) -> Option<Version> {
         let mut oldest = None;
         for probe in self.probes {
@@ -190,7 +189,7 @@ impl Requirement {
     }
 }
 
-/// Returns what a call printed, on stdout or (as java does) on stderr; nothing when it cannot be run.
+/// Returns a command's stdout and stderr (`java -version` uses stderr), or `None` if it fails.
 fn printed(call: &[&str]) -> Option<String> {
     let (program, args) = call.split_first()?;
     let output = Command::new(program).args(args).stdin(Stdio::null()).output().ok()?;

@@ -1,4 +1,4 @@
-//! Namespaces of the Linux kernel, in which the proof runs: tried, because many machines have them and allow none.
+//! Linux namespaces for the e2e tests. They are probed, because many machines support them but forbid creating them.
 
 use std::process::{Command, Stdio};
 
@@ -6,7 +6,7 @@ use super::apt::Packages;
 use super::version::Version;
 use super::{Lack, Need, Requirement};
 
-/// The programs that make and fill namespaces.
+/// The programs that create and configure namespaces.
 const PROGRAMS: Requirement = Requirement {
     need: Need::Namespaces,
     name: "iproute2, nftables, util-linux, dig and OpenSSL",
@@ -23,10 +23,10 @@ const PROGRAMS: Requirement = Requirement {
     packages: &["iproute2", "nftables", "util-linux", "bind9-dnsutils", "openssl"],
 };
 
-/// What the proof does first: a bridge and a packet filter in namespaces of their own.
+/// The first thing that the e2e runner does in new namespaces: create a bridge and an nftables table.
 const TRIAL: &str = "ip link add trial type bridge && nft add table ip trial";
 
-/// Makes sure that this process may make namespaces, and has the programs for it.
+/// Checks that this process can create namespaces, and installs the programs for it.
 pub fn provide(packages: &Packages) -> Result<(), Lack> {
     let run_as_root = "run it as root on Linux, in a container with `--privileged`";
     if !cfg!(target_os = "linux") {

@@ -1,4 +1,4 @@
-//! The programs that steps need, one line each: the calls that print a version, the oldest that will do, Debian's packages.
+//! The required programs, one per line: the commands that print a version, the minimum version, and Debian's packages.
 
 use super::FIREFOX;
 use super::Need::{
@@ -7,17 +7,16 @@ use super::Need::{
 };
 use super::version::Version;
 
-/// A program that has to be there in a certain version.
+/// A program that must be installed in a minimum version.
 pub struct Requirement {
     pub need: Need,
     pub name: &'static str,
-    /// The calls that print a version; the need is met when each prints `least` or more.
+    /// Commands that print a version. Each must print at least `min_version`.
     pub probes: &'static [&'static [&'static str]],
     pub least: Version,
     pub packages: &'static [&'static str],
 }
 
-/// All of them.
 #[rustfmt::skip]
 pub const PROGRAMS: &[Requirement] = &[
     program(CCompiler, "C compiler", &[&["cc", "--version"]], Version(0, 0), &["gcc", "libc6-dev"]),

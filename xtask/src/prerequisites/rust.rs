@@ -1,7 +1,7 @@
 //! The Rust toolchain of rust-toolchain.toml with its targets and components.
 //!
-//! rustup installs a missing toolchain by itself, but not a target or a component that is missing from one that is
-//! there already; `rustup toolchain install` in the project's root does.
+//! rustup installs a missing toolchain automatically, but does not add missing targets or components to an existing
+//! one. Running `rustup toolchain install` in the project root does.
 
 use std::path::Path;
 use std::process::Command;
@@ -9,10 +9,10 @@ use std::process::Command;
 use super::Lack;
 use crate::process;
 
-/// The targets that the project builds for beside the native one.
+/// The targets that the project builds for, in addition to the host.
 pub const TARGETS: [&str; 2] = ["wasm32-unknown-unknown", "wasm32-wasip1"];
 
-/// Makes sure that all targets and components are there.
+/// Installs missing targets and components, if rustup is available.
 pub fn provide() -> Result<(), Lack> {
     if missing().is_empty() {
         return Ok(());

@@ -1,8 +1,8 @@
-//! The versions that programs print of themselves.
+//! Parses the version numbers that programs print.
 
 use std::fmt;
 
-/// The first two numbers of a version: all that a need asks for.
+/// A major and minor version. Prerequisites ignore patch versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Version(pub u32, pub u32);
 
@@ -15,7 +15,7 @@ impl fmt::Display for Version {
     }
 }
 
-/// Returns the first version in what a program printed: `go version go1.26.8 linux/amd64` gives 1.26.
+/// Returns the first version in a program's output: `go version go1.26.8 linux/amd64` gives 1.26.
 pub fn parse(printed: &str) -> Option<Version> {
     let plain = without_colours(printed);
     let start = plain.find(|c: char| c.is_ascii_digit())?;
@@ -31,7 +31,7 @@ pub fn parse_candidate(policy: &str) -> Option<Version> {
     parse(candidate.split_once(':').map_or(candidate, |(_, rest)| rest))
 }
 
-/// Drops terminal colours, which Maven prints and which hold digits.
+/// Removes ANSI colour codes, which Maven prints and which contain digits.
 fn without_colours(printed: &str) -> String {
     let mut plain = String::new();
     let mut parts = printed.split("\u{1b}[");

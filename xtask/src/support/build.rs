@@ -1,4 +1,4 @@
-//! The builds that more than one task needs: the program natively and for WASI, the modules for Helm and for browsers.
+//! Builds that several tasks need: the native and WASI programs, and the WebAssembly modules for Helm and browsers.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,25 +10,25 @@ use crate::process::{self, cargo};
 use crate::support::system::System;
 use crate::support::wasm_opt::{self, Aim};
 
-/// A cargo profile that we build for others to use.
+/// A cargo profile of this workspace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
-    /// Soon built: what tests use.
+    /// Compiles quickly. Used by tests.
     Dev,
-    /// What `cargo run --release` builds: what is measured.
+    /// The profile of `cargo run --release`. Used by benchmarks.
     Release,
-    /// Optimised, but soon built: the WebAssembly module that `cargo xtask install` installs and the tests run.
+    /// Optimised, but compiles quickly: the WebAssembly module that `cargo xtask install` installs and the tests run.
     Guest,
-    /// Small: what is shipped.
+    /// For released programs: small executables.
     Dist,
-    /// Smaller still: the web module that is shipped.
+    /// For the released web module: optimised for size.
     Web,
-    /// As small: the module for Helm that is shipped.
+    /// For the released Helm module: optimised for size.
     Plugin,
 }
 
 impl Profile {
-    /// Returns its name for cargo.
+    /// Returns the argument for `--profile`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Dev => "dev",
@@ -40,12 +40,12 @@ impl Profile {
         }
     }
 
-    /// Returns the name of its folder.
+    /// Returns the profile's subdirectory in cargo's target directory.
     fn folder(self) -> &'static str {
         if self == Self::Dev { "debug" } else { self.name() }
     }
 
-    /// Returns the profile of the web module that belongs to programs of this one.
+    /// Returns the profile of the web module that accompanies programs of this profile.
     fn of_web_module(self) -> Self {
         match self {
             Self::Dev | Self::Release | Self::Guest => self,
@@ -53,20 +53,20 @@ impl Profile {
         }
     }
 
-    /// Returns that of modules which a host compiles once more: what was not optimised takes it minutes.
+    /// Returns the profile for modules that a host compiles to machine code, which takes minutes for a debug build.
     pub fn of_guest(self) -> Self {
         if self == Self::Dev { Self::Guest } else { self }
     }
 }
 
-/// Returns an empty folder of this name where cargo builds.
+/// Creates an empty directory of this name in cargo's target directory.
 pub fn new_folder(name: &str) -> Result<PathBuf> {
     let folder = target().join(name);
     emptied(&folder)?;
     Ok(folder)
 }
 
-/// Unpacks an archive into a folder with nothing else in it, as users do.
+/// Extracts an archive with `tar`, as users do, into an emptied directory.
 pub fn unpack(archive: &Path, folder: &Path) -> Result<()> {
     emptied(folder)?;
     process::output(Command::new("tar").arg("-xf").arg(archive).arg("-C").arg(folder)).map(drop)
@@ -77,9 +77,9 @@ pub fn native(package: &str, profile: Profile) -> Result<PathBuf> {
     program(package, package, profile, System::here()?)
 }
 
-/// Builds a program for a system and returns its path.
+/// Builds a program for a platform and returns its path.
 ///
-/// What is shipped runs on every machine with this system. All else is built for this machine: that is sooner done.
+/// Only [`Profile::Dist`] builds for the platform's portable target. The others use the faster host build.
 pub fn program(package: &str, name: &str, profile: Profile, system: System) -> Result<PathBuf> {
     let args = ["--package", package, "--bin", name];
     let folder = if profile == Profile::Dist {
@@ -100,7 +100,7 @@ pub fn wasi(profile: Profile) -> Result<PathBuf> {
     Ok(target().join("wasm32-wasip1").join(profile.folder()).join("rmq.wasm"))
 }
 
-/// Builds the module for Helm 4 and returns its path; what is shipped has a profile of its own, as the web module has.
+/// Builds the WebAssembly plugin for Helm 4 and returns its path. Releases use [`Profile::Plugin`] and wasm-opt.
 pub fn helm_wasm(profile: Profile) -> Result<PathBuf> {
     let profile = if profile == Profile::Dist { Profile::Plugin } else { profile.of_guest() };
     build(&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], profile)?;
@@ -113,32 +113,32 @@ pub fn helm_wasm(profile: Profile) -> Result<PathBuf> {
     Ok(small)
 }
 
-/// Builds the guest that tries to leave the sandbox and returns the path of the module.
+/// Builds the test guest that tries to escape the sandbox, and returns the path of the module.
 pub fn hostile() -> Result<PathBuf> {
     build(&["--package", "hostile", "--target", "wasm32-wasip1"], Profile::Release)?;
     Ok(target().join("wasm32-wasip1").join(Profile::Release.folder()).join("hostile.wasm"))
 }
 
-/// What the glue of the web module is for.
+/// The environment for which wasm-bindgen generates JavaScript bindings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glue {
-    /// Node, where tests call it.
+    /// Node.js, for tests.
     Node,
-    /// The page, with types.
+    /// The web UI, with TypeScript declarations.
     Page,
 }
 
-/// How much of the web module there is.
+/// Which functions the web module exports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Calls {
-    /// The calls that the page makes from its first moment.
+    /// Only the functions that the web UI needs for its first load.
     Start,
-    /// Every call.
+    /// All functions.
     Whole,
 }
 
 impl Calls {
-    /// Returns the name of their folder.
+    /// Returns the name of this variant's output directory.
     pub fn folder(self) -> &'static str {
         if self == Self::Start { "start" } else { "whole" }
     }
@@ -146,36 +146,36 @@ impl Calls {
 
 /// Builds the web module and returns its path.
 ///
-/// What is shipped has a profile of its own, because the page waits for every byte of it.
+/// Releases use [`Profile::Web`], because the module's size determines how fast the web UI loads.
 pub fn web_module(profile: Profile, calls: Calls) -> Result<PathBuf> {
     let profile = profile.of_web_module();
     let features: &[&str] = if calls == Calls::Start { &["--no-default-features"] } else { &[] };
     build(&[&["--package", "rmq-web", "--target", "wasm32-unknown-unknown"], features].concat(), profile)?;
     let module = target().join("wasm32-unknown-unknown").join(profile.folder()).join("rmq_web.wasm");
-    // Both have the same name where cargo builds them, and the glue is called like its module.
+    // Cargo gives both variants the same path. Keep the file name, because the bindings are named after it.
     let kept = target().join("web").join(profile.name()).join(calls.folder()).join("rmq_web.wasm");
     std::fs::create_dir_all(kept.parent().unwrap_or(&kept))?;
     std::fs::copy(&module, &kept).with_context(|| format!("cannot copy {}", module.display()))?;
     Ok(kept)
 }
 
-/// Puts a web module with its glue into a folder, as `rmq_web.js` and `rmq_web_bg.wasm`.
+/// Runs wasm-bindgen on a web module, which writes `rmq_web.js` and `rmq_web_bg.wasm` to a directory.
 pub fn glue(module: &Path, user: Glue, folder: &Path) -> Result<()> {
     let user = if user == Glue::Page { "page" } else { "node" };
     process::step("wasm-bindgen", || process::run(tool("glue", &[])?.arg(module).arg(folder).arg(user)))
 }
 
-/// Builds the program that compiles for the launcher and returns a call of it.
+/// Builds the launcher's ahead-of-time compiler, and returns a command for it.
 pub fn sandbox() -> Result<Command> {
     tool("sandbox", &[])
 }
 
-/// As [`sandbox`], for compiling for another architecture.
+/// Like [`sandbox`], with support for other architectures.
 pub fn cross_sandbox() -> Result<Command> {
     tool("sandbox", &["--features", "cross"])
 }
 
-/// Builds a program of xtask that is too large to be part of it, and returns a call of it.
+/// Builds a program in `xtask/crates`, and returns a command for it.
 fn tool(package: &str, options: &[&str]) -> Result<Command> {
     eprintln!("    cargo build --package {package}");
     process::run(cargo().args(["build", "--quiet", "--package", package]).args(options))?;

@@ -1,4 +1,4 @@
-//! The packages of npm that www/package-lock.json pins: what the page is made of, and what makes it.
+//! The npm packages that www/package-lock.json pins: the web UI's libraries and build tools.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,14 +9,14 @@ use sha2::{Digest, Sha256};
 
 use crate::process;
 
-/// Returns the folder of the page.
+/// Returns the source directory of the web UI.
 pub fn folder() -> PathBuf {
     process::project_root().join("www")
 }
 
-/// Installs the packages, unless those of this lockfile are there.
+/// Runs `npm ci`, unless the packages of the current lockfile are already installed.
 pub fn install() -> Result<()> {
-    // Two steps may want them at once.
+    // Two steps can call this concurrently.
     static ONE: Mutex<()> = Mutex::new(());
     let _one = ONE.lock().unwrap_or_else(PoisonError::into_inner);
     let folder = folder();
@@ -34,7 +34,7 @@ pub fn install() -> Result<()> {
     Ok(std::fs::write(stamp, wanted)?)
 }
 
-/// Runs a script of www with node, its words shown.
+/// Returns a `node` command that runs in `www`.
 pub fn node(args: &[&str]) -> Command {
     let mut node = Command::new("node");
     node.args(args).current_dir(folder());

@@ -1,4 +1,4 @@
-//! The systems for which programs are shipped, and what builds them.
+//! The platforms that are released, and how to cross-compile for them.
 
 use std::env::consts::{ARCH, OS};
 use std::path::Path;
@@ -8,16 +8,16 @@ use anyhow::{Context, Result};
 
 use crate::process;
 
-/// A system for which programs are shipped.
+/// An operating system and architecture for which programs are released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct System {
-    /// Its name in the words of Go, which are those of Helm, krew and containers.
+    /// The operating system as Go names it. Helm, krew and OCI images use the same names.
     pub os: &'static str,
-    /// Its processor in the same words.
+    /// The architecture as Go names it.
     pub arch: &'static str,
-    /// Both in the words of cargo.
+    /// The Rust target triple.
     pub target: &'static str,
-    /// The system that builds for it, in the words of Rust: Apple's tools run on macOS alone.
+    /// The operating system that builds for this platform, as Rust names it. Apple's toolchain runs only on macOS.
     builder: &'static str,
 }
 
@@ -31,29 +31,29 @@ const ALL: [System; 5] = [
 ];
 
 impl System {
-    /// Returns that of this machine.
+    /// Returns the platform of this machine.
     pub fn here() -> Result<Self> {
         let is_here = |system: &Self| system.machine() == format!("{ARCH}-{OS}");
         ALL.into_iter().find(is_here).with_context(|| format!("nothing is shipped for {OS} on {ARCH}"))
     }
 
-    /// Returns those that this machine builds for.
+    /// Returns the platforms that this machine can build for.
     pub fn built_here() -> Vec<Self> {
         ALL.into_iter().filter(|system| system.builder == OS).collect()
     }
 
-    /// Returns the processor and the system in the words of Rust.
+    /// Returns `ARCH-OS` as Rust names them, such as `aarch64-macos`.
     pub fn machine(self) -> String {
         let arch = self.target.split('-').next().unwrap_or_default();
         format!("{arch}-{}", if self.os == "darwin" { "macos" } else { self.os })
     }
 
-    /// Returns what the file of a program ends with.
+    /// Returns the file name suffix of executables.
     pub fn ending(self) -> &'static str {
         if self.os == "windows" { ".exe" } else { "" }
     }
 
-    /// Makes cargo build for it: the standard library, and on Linux a linker that needs nothing of the other system.
+    /// Installs the target's standard library. For Linux, also configures a self-contained linker and a C compiler.
     pub fn prepare(self, cargo: &mut Command) -> Result<()> {
         let mut libraries = Command::new("rustc");
         libraries.args(["--print", "target-libdir", "--target", self.target]).current_dir(process::project_root());

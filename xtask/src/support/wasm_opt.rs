@@ -1,4 +1,4 @@
-//! binaryen's wasm-opt, as npm has it.
+//! Runs wasm-opt from the npm package `binaryen`.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use crate::process;
 use crate::support::npm;
 
-/// What the modules use and every host of ours knows: the optimiser must not reach for more.
+/// The WebAssembly features that the modules use and all hosts support. The optimiser must not introduce others.
 const FEATURES: [&str; 6] = [
     "--enable-bulk-memory",
     "--enable-multivalue",
@@ -17,18 +17,18 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// What counts for a module.
+/// What to minimise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Aim {
-    /// Its size on a disk.
+    /// The file size.
     Size,
-    /// Its size after compression.
+    /// The size after gzip compression.
     CompressedSize,
 }
 
 impl Aim {
-    /// Measured on both modules: constants that are set once make the file smaller and what gzip makes of it larger;
-    /// functions beside those of like names are alike, which only gzip sees, as is code whose blocks are made anew.
+    /// Chosen by measuring both modules. Hoisting constants shrinks the file, but enlarges it after gzip. Sorting
+    /// functions by name puts similar code together, which helps only gzip, as does rebuilding the control flow.
     ///
     /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
     fn passes(self) -> &'static [&'static str] {
@@ -41,7 +41,7 @@ impl Aim {
     }
 }
 
-/// Makes a module smaller.
+/// Writes a smaller copy of a module to `to`.
 pub fn optimise(module: &Path, to: &Path, aim: Aim) -> Result<()> {
     npm::install()?;
     process::step(&format!("wasm-opt {}", aim.passes().join(" ")), || {

@@ -1,4 +1,4 @@
-//! `cargo xtask test` and `cargo xtask prove`: named steps, all of them run, all of them reported.
+//! `cargo xtask test` and `cargo xtask prove`: run named steps, continue after failures, and print a summary.
 
 mod rust;
 mod steps;
@@ -30,14 +30,14 @@ pub fn prove(args: &[String]) -> Result<()> {
 
 /// Runs steps and prints the summary.
 ///
-/// A step whose needs cannot be met is skipped; with `CI=true` that is a failure.
+/// A step with unmet prerequisites is skipped. With `CI=true`, a skipped step fails the run.
 fn run(usual: &[When], args: &[String]) -> Result<()> {
     if args == ["--list"] {
         list(usual);
         return Ok(());
     }
     let needs = Needs::new();
-    // All of them first: two processes cannot install packages at once.
+    // Install all prerequisites before prefetching starts: two processes cannot install packages concurrently.
     let steps: Vec<_> = chosen(usual, args)?.into_iter().map(|step| (step, needs.provide(step.needs).err())).collect();
     let ahead =
         fetch_ahead(steps.iter().filter(|(_, lack)| lack.is_none()).filter_map(|(step, _)| step.ahead).collect());
@@ -47,14 +47,14 @@ fn run(usual: &[When], args: &[String]) -> Result<()> {
         println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.proves);
         summary.lines.push(timed(step.name, || lack.map_or_else(|| attempt(step), Outcome::Skipped))?);
     }
-    // A step that has failed early leaves nothing running.
+    // Wait for the prefetch thread, which can outlive a step that failed early.
     let _ = ahead.join();
     println!("\n{summary}");
     let strict = std::env::var_os("CI").is_some_and(|value| value == "true");
     if summary.is_success(strict) { Ok(()) } else { bail!("not every step passed") }
 }
 
-/// Does a step and says what came of it.
+/// Runs a step, then prints and returns its outcome and duration.
 fn timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<Line> {
     let (start, cpu) = (Instant::now(), cpu_of_children()?);
     let outcome = run();
@@ -64,7 +64,7 @@ fn timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<Line> {
     Ok(line)
 }
 
-/// Builds what later steps ask beside the first ones; each of them waits for its own, and tells what went wrong.
+/// Builds the tools of later steps in the background. Errors are ignored: each step retries and reports its own.
 fn fetch_ahead(tasks: Vec<fn() -> Result<()>>) -> JoinHandle<()> {
     std::thread::spawn(move || {
         for task in tasks {

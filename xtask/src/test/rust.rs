@@ -1,4 +1,4 @@
-//! The steps that need nothing but Rust.
+//! The steps that need only the Rust toolchain.
 
 use anyhow::Result;
 
@@ -9,7 +9,7 @@ pub fn fmt() -> Result<()> {
     cargo_run("fmt --all --check")
 }
 
-/// Checks the workspace, and what is built for wasm as it is built there.
+/// Runs clippy on the workspace, and on the WebAssembly builds with their own targets and features.
 pub fn clippy() -> Result<()> {
     cargo_run("clippy --workspace --all-targets -- -D warnings")?;
     cargo_run("clippy --package rmq --lib --no-default-features -- -D warnings")?;
@@ -19,7 +19,7 @@ pub fn clippy() -> Result<()> {
     cargo_run("clippy --package rmq-web --target wasm32-unknown-unknown --no-default-features -- -D warnings")
 }
 
-/// Checks that the documentation builds and that every link in it leads somewhere.
+/// Checks that the Rust documentation builds without broken links.
 pub fn doc() -> Result<()> {
     let mut command = cargo();
     process::run(command.args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings"))
@@ -30,9 +30,9 @@ pub fn test() -> Result<()> {
     cargo_run("test --package rmq --no-fail-fast")
 }
 
-/// Runs the tests of everything else, then builds the library as the edges take it.
+/// Runs the tests of the other packages, then builds the library without default features, as the front ends do.
 ///
-/// Two programs have none, and the compiler in the first would be built once more, with other features.
+/// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
 pub fn test_others() -> Result<()> {
     cargo_run("test --workspace --exclude rmq --exclude sandbox --exclude glue --no-fail-fast")?;
     cargo_run("build --package rmq --lib --no-default-features")

@@ -18,28 +18,26 @@ use crate::{codegen, differential, dist, e2e, launcher, process, tools, web};
 
 /// One named check.
 pub struct Step {
-    /// What it is called.
+    /// The name that selects it on the command line.
     pub name: &'static str,
-    /// When it runs without being named.
+    /// The suite that runs it by default.
     pub when: When,
-    /// What it proves, as the end of a sentence.
+    /// What a successful run shows. Printed in progress output and by `--list`.
     pub proves: &'static str,
-    /// What it needs of the machine.
     pub needs: &'static [Need],
-    /// Fetches and builds what it asks, while other steps run; it does so itself if need be.
+    /// Downloads and builds the step's tools while earlier steps run. `run` must work without it.
     pub ahead: Option<fn() -> Result<()>>,
-    /// Does it.
     pub run: fn() -> Result<()>,
 }
 
-/// When a step runs without being named.
+/// The suite that runs a step by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
     /// In `cargo xtask test`.
     Test,
     /// In `cargo xtask prove`.
     Prove,
-    /// In `cargo xtask prove`, but not with `--all`: another step does the same and more there.
+    /// In `cargo xtask prove` without `--all`. With `--all`, a more thorough step replaces it.
     ProveInShort,
     /// In `cargo xtask prove --all`.
     ProveAll,
@@ -51,7 +49,7 @@ const RUST: &[Need] = &[RustToolchain, CCompiler];
 const RUST_AND_GO: &[Need] = &[RustToolchain, CCompiler, Go];
 const PLUGINS: &[Need] = &[RustToolchain, CCompiler, Go, Node, Npm, Gpg];
 
-/// The steps in their order: what is soon known comes first. A new step is one line.
+/// The steps in execution order, fastest feedback first. To add a step, add a line.
 #[rustfmt::skip]
 pub const STEPS: &[Step] = &[
     step("fmt", Test, "every file is formatted", RUST, rust::fmt),
@@ -110,7 +108,6 @@ fn agent() -> Result<()> {
     process::run(process::cargo().args(["xtask", "agent", "check"]))
 }
 
-/// One line of the table.
 pub const fn step(
     name: &'static str,
     when: When,

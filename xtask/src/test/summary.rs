@@ -1,35 +1,32 @@
-//! What came of each step, as a table with a closing line.
+//! The summary of a run: one row per step, and the totals.
 
 use std::fmt;
 
 use crate::prerequisites::Lack;
 
-/// What came of a step.
+/// The outcome of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It ran and found nothing wrong.
     Passed,
-    /// It found something wrong, or could not do its work.
+    /// A check failed, or the step could not complete.
     Failed(String),
-    /// It was not run.
+    /// A prerequisite is missing.
     Skipped(Lack),
 }
 
-/// One step of the table.
+/// The result of one step.
 #[derive(Clone, Debug)]
 pub struct Line {
-    /// The name of the step.
     pub name: &'static str,
-    /// How long it took.
+    /// Wall-clock time.
     pub seconds: f64,
-    /// How much processor time it took, and whatever was fetched beside it: two cores have two seconds in each.
+    /// CPU seconds of child processes, including concurrent prefetching. Exceeds `seconds` if several cores are busy.
     pub cpu: f64,
-    /// What came of it.
     pub outcome: Outcome,
 }
 
 impl Line {
-    /// Returns the line of the table.
+    /// Formats this result as a row of the summary.
     pub fn text(&self) -> String {
         let Self { name, seconds, cpu, outcome } = self;
         let outcome = match outcome {
@@ -41,7 +38,7 @@ impl Line {
     }
 }
 
-/// All steps of a run.
+/// The results of all steps of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
     /// The steps in the order in which they ran.

@@ -1,4 +1,4 @@
-//! `.github/workflows`, read by actionlint: GitHub itself tells of a mistake only after a push.
+//! Lints `.github/workflows` with actionlint, because GitHub reports mistakes only after a push.
 
 use std::process::Command;
 
@@ -7,9 +7,9 @@ use anyhow::Result;
 use crate::process;
 use crate::tools::go::{self, Compiler};
 
-/// Fails at a workflow that GitHub would not take.
+/// Fails if a workflow is invalid.
 pub fn check() -> Result<()> {
     let actionlint = go::installed("actionlint", go::ACTIONLINT, Compiler::Quick)?;
-    // Without these it looks for programs that are on some machines only.
+    // Disable the external linters, which are installed on some machines only.
     process::run(Command::new(actionlint).args(["-shellcheck=", "-pyflakes="]).current_dir(process::project_root()))
 }

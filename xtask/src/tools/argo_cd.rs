@@ -1,4 +1,4 @@
-//! The types of Argo CD, as its makers install them into a cluster.
+//! Downloads Argo CD's upstream `Application` CRD.
 
 use std::path::{Path, PathBuf};
 
@@ -7,12 +7,12 @@ use anyhow::{Context, Result};
 use super::go;
 use crate::{cache, process};
 
-/// The module that holds them.
+/// The Go module that contains the CRD.
 const MODULE: &str = "github.com/argoproj/argo-cd/v3@v3.5.0";
-/// The `CustomResourceDefinition` of Applications, in the module.
+/// The path of the CRD in that module.
 const APPLICATION: &str = "manifests/crds/application-crd.yaml";
 
-/// Returns the path of the `CustomResourceDefinition` of Applications.
+/// Returns the path of the cached CRD.
 pub fn application_crd() -> Result<PathBuf> {
     let name = Path::new(APPLICATION).file_name().context("a path without a name")?;
     let folder = cache::keyed("argo-cd", &[MODULE, APPLICATION], |folder| {

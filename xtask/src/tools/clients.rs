@@ -1,4 +1,4 @@
-//! The programs that `rmq client` prints, built as they are: with their own build files, unchanged.
+//! Builds the programs that `rmq client` generates, unchanged and with their own build files.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,28 +9,28 @@ use serde::Serialize;
 use super::{go, maven, scripts};
 use crate::{cache, process};
 
-/// The languages of `rmq client` whose programs get through proxies, and those that need none.
+/// The languages that work through a proxy. [`REMOTING`] lists those that work without one.
 pub const BY_PROXY: &[&str] = &["java", "spring", "java-grpc", "go-grpc", "python", "node"];
 pub const REMOTING: &[&str] = &["java", "spring", "go"];
-/// Every position of `rmq client`.
+/// The client locations that `rmq client --from` accepts.
 pub const POSITIONS: [&str; 3] = ["same-namespace", "other-namespace", "outside"];
 
 /// The Kubernetes namespace that the programs are for.
 const NAMESPACE: &str = "mq";
 
-/// A program that was built, in the shape that tests/e2e/src/tools.rs reads.
+/// A built client, serialised for tests/e2e/src/tools.rs.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Program {
-    /// The words that start it.
+    /// The executable and its arguments.
     pub command_line: Vec<String>,
-    /// The folders that it needs; the first holds its files as they were printed.
+    /// The directories that the client needs at run time. The first contains the generated files.
     pub folders: Vec<PathBuf>,
 }
 
-/// Builds the program of a language for clients of a cluster at a position, unless the cache has it.
+/// Builds the client for a language and location, unless it is cached.
 ///
-/// The cluster is given as the arguments of `rmq`.
+/// `cluster` contains the `rmq` arguments that describe the cluster, separated by spaces.
 pub fn built(rmq: &Path, cluster: &str, position: &str, language: &str) -> Result<Program> {
     let files = printed(rmq, cluster, position, language)?;
     let mut recipe = vec![language];
@@ -61,12 +61,12 @@ fn java(language: &str, folder: PathBuf) -> Result<Program> {
 
 fn script(folder: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![folder.to_owned(), libraries];
-    // A container of the tests has /usr in any case.
+    // Test containers always have /usr mounted.
     folders.extend(Some(scripts::home(&interpreter)?).filter(|home| !home.starts_with("/usr")));
     Ok(Program { command_line: vec![text(&interpreter)?, text(&folder.join(name))?], folders })
 }
 
-/// Returns the files as `rmq client` writes them.
+/// Returns the name and contents of each file that `rmq client` writes.
 fn printed(rmq: &Path, cluster: &str, position: &str, language: &str) -> Result<Vec<(String, String)>> {
     let folder = std::env::temp_dir().join(format!("rmq-client-{}-{position}-{language}", std::process::id()));
     let mut command = Command::new(rmq);

@@ -1,5 +1,5 @@
-//! The words of CoreDNS that the library knows, against the sources of the real one; and Corefiles with other words,
-//! against what it says of them when it starts.
+//! Compares the library's lists of CoreDNS plugins and options with the CoreDNS sources. Also checks at which line the
+//! real CoreDNS rejects Corefiles with unknown plugins or options.
 
 #![expect(clippy::disallowed_methods, reason = "the rule is for the library")]
 
@@ -15,14 +15,14 @@ use crate::process;
 use crate::support::build;
 
 const MODULE: &str = "github.com/coredns/coredns";
-/// Corefiles, each with the line at which CoreDNS stops, or null.
+/// Maps each Corefile to the line that CoreDNS rejects, or to null.
 const CASES: &str = "tests/corefile/words.json";
-/// What setup.go of a plugin compares with and is no option: words behind an option.
+/// Strings in the `case` labels of a plugin's setup.go that are arguments of an option, not options.
 const ARGUMENTS: [&str; 7] = ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
-/// The last plugin that CoreDNS sets up takes no argument: when it stops there, it has taken all others.
+/// A deliberate error in `whoami`, the last plugin that CoreDNS sets up. Failing there means all others were accepted.
 const SENTINEL: &str = "sentinel.test {\n    whoami stop\n}\n";
 
-/// Compares the words, then asks about the Corefiles.
+/// Compares the plugin and option names, then starts CoreDNS with each Corefile.
 pub fn check() -> Result<()> {
     let sources = sources()?;
     let plugins = quoted(&read(&sources.join("core/dnsserver/zdirectives.go"))?, "\t\"");
@@ -34,7 +34,7 @@ pub fn check() -> Result<()> {
     corefiles()
 }
 
-/// Returns the folder of the module, which the build of the programs has downloaded.
+/// Returns the source directory of CoreDNS, which the build of the control plane has downloaded.
 fn sources() -> Result<PathBuf> {
     kubernetes::build()?;
     let mut go = Command::new("go");
@@ -49,13 +49,13 @@ fn read(path: &Path) -> Result<String> {
     std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
 }
 
-/// Returns the words in quotes on the lines that begin so.
+/// Returns the double-quoted strings on the lines that begin with `start`.
 fn quoted(text: &str, start: &str) -> BTreeSet<String> {
     let lines = text.lines().filter(|line| line.starts_with(start));
     lines.flat_map(|line| line.split('"').skip(1).step_by(2)).map(str::to_owned).collect()
 }
 
-/// Every word that setup.go looks for is known, and every word that is known stands in the plugin.
+/// Every option in the plugin's setup.go must be in `known`, and every known option must appear in the plugin's code.
 fn options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
     let folder = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
     let setup = read(&folder.join("setup.go"))?;
@@ -99,7 +99,7 @@ fn corefiles() -> Result<()> {
     Ok(())
 }
 
-/// Returns the line at which CoreDNS stops; none where only the sentinel stops it, or the missing API server.
+/// Returns the line that CoreDNS rejected, or `None` if it failed only on the sentinel or the missing API server.
 fn stop(said: &str) -> Result<Option<usize>> {
     if said.contains("plugin/whoami") || said.contains("in-cluster") {
         return Ok(None);

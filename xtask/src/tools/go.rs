@@ -1,4 +1,4 @@
-//! The Go tools: what every judge that is written in Go is built with.
+//! Builds and caches the reference tools that are written in Go.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -7,26 +7,22 @@ use anyhow::{Context, Result};
 
 use crate::{cache, process};
 
-/// The modules of Helm 3 and Helm 4, each in its version.
+/// The pinned Go packages of Helm 3 and Helm 4.
 pub const HELM: [&str; 2] = ["helm.sh/helm/v3/cmd/helm@v3.22.0", "helm.sh/helm/v4/cmd/helm@v4.3.1"];
-/// The module of kustomize.
 pub const KUSTOMIZE: &str = "sigs.k8s.io/kustomize/kustomize/v5@v5.8.2";
-/// The module of actionlint.
 pub const ACTIONLINT: &str = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12";
-/// The module of krew.
 pub const KREW: &str = "sigs.k8s.io/krew/cmd/krew@v0.4.3";
-/// The module of kubeconform.
 pub const KUBECONFORM: &str = "github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0";
 
-/// Keeps the compiler from optimising and from describing the code for debuggers: a third less work.
+/// Disables optimisation and debug information, which saves a third of the compile time.
 pub const UNOPTIMISED: &str = "-gcflags=all=-N -l -dwarf=false";
 
 /// How a Go program is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Compiler {
-    /// As users have it: the only kind whose time may be taken.
+    /// Optimised, as users have it. Benchmarks must use this mode.
     Default,
-    /// Soon ready, and slow when it runs.
+    /// Unoptimised: compiles faster, but runs slower.
     Quick,
 }
 
@@ -39,16 +35,16 @@ impl Compiler {
     }
 }
 
-/// Returns what `go version` prints: a part of the recipe of everything that is built here.
+/// Returns the output of `go version`, which is part of the cache key of every Go build.
 pub fn version() -> Result<String> {
     let printed = process::output(Command::new("go").arg("version").env("GOTOOLCHAIN", "local"))?;
     Ok(String::from_utf8(printed)?.trim().to_owned())
 }
 
-/// Lets the compiler use more memory and clean up less: a quarter less work.
+/// Makes the compiler collect garbage less often, which uses more memory and saves a quarter of the compile time.
 const PATIENT: (&str, &str) = ("GOGC", "400");
 
-/// Returns a call of `go` whose result depends on nothing of this machine but the Go tools.
+/// Returns a `go` command whose output depends only on the Go toolchain, not on this machine.
 pub fn reproducible(subcommand: &str) -> Command {
     let mut go = Command::new("go");
     go.arg(subcommand).env("CGO_ENABLED", "0").env("GOFLAGS", "-trimpath -buildvcs=false").env("GOTOOLCHAIN", "local");
@@ -56,16 +52,16 @@ pub fn reproducible(subcommand: &str) -> Command {
     go
 }
 
-/// Returns the folder with the sources of a module.
+/// Downloads a Go module, and returns its source directory.
 pub fn module(module: &str) -> Result<PathBuf> {
     let mut go = Command::new("go");
-    // Outside of every module, and with whatever Go is here: nothing of it is compiled.
+    // Run outside any module, with the installed toolchain: nothing is compiled.
     go.args(["mod", "download", "-json", module]).current_dir(cache::root()?).env("GOTOOLCHAIN", "local");
     let told: serde_json::Value = serde_json::from_slice(&process::output(&mut go)?)?;
     told["Dir"].as_str().map(PathBuf::from).with_context(|| format!("go does not tell where it is: {told}"))
 }
 
-/// Installs a program in the version that the module names, unless the cache has it, and returns its path.
+/// Runs `go install` for a pinned package unless it is cached, and returns the path of the executable.
 pub fn installed(program: &str, module: &str, compiler: Compiler) -> Result<PathBuf> {
     let go = version()?;
     let folder = cache::keyed(program, &[module, compiler.name(), &go], |folder| {

@@ -1,4 +1,4 @@
-//! Kubernetes' own YAML reader and CoreDNS' own parser: a few lines of Go over them, asked about the cases of the tests.
+//! The Go oracle: a wrapper around the Kubernetes YAML parser and the CoreDNS parser, which produces golden files.
 
 #![expect(clippy::disallowed_methods, reason = "the rule is for the library")]
 
@@ -11,25 +11,25 @@ use serde_json::Value;
 use super::go;
 use crate::{cache, process};
 
-/// Whether answers that differ are written down or reported.
+/// What to do with golden files that differ from the oracle's output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goldens {
-    /// They are compared; a difference is an error.
+    /// Report an error.
     Check,
-    /// They are rewritten.
+    /// Rewrite them.
     Bless,
 }
 
-/// What Kubernetes reads in a stream.
+/// What Kubernetes parses from multi-document YAML.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reading {
-    /// The documents before the first error; those that are null do not count.
+    /// The non-null documents before the first error.
     pub documents: Vec<Value>,
-    /// True when an error ended the stream.
+    /// True if parsing ended with an error.
     pub is_refused: bool,
 }
 
-/// Builds the program, unless the cache has it, and returns its path.
+/// Builds the oracle unless it is cached, and returns its path.
 pub fn build() -> Result<PathBuf> {
     let sources = process::project_root().join("tests/tools/go-oracle");
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
@@ -40,7 +40,7 @@ pub fn build() -> Result<PathBuf> {
     Ok(folder.join("go-oracle"))
 }
 
-/// Asks the program about every case and about everything that the writer wrote.
+/// Runs the oracle on all test cases and on the output of the YAML writer, and checks or updates the golden files.
 pub fn check(goldens: Goldens) -> Result<()> {
     let (oracle, tests) = (build()?, process::project_root().join("tests"));
     let streams = |texts: &[&str]| read_streams(&oracle, texts);
@@ -58,7 +58,7 @@ pub fn check(goldens: Goldens) -> Result<()> {
     Ok(())
 }
 
-/// Compares or writes the lines that answer the cases of a file; returns the names of those that differ.
+/// Checks or updates the expected results in a casebook file. Returns the names of the cases that are stale.
 fn cases(path: &Path, answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>, goldens: Goldens) -> Result<Vec<String>> {
     let mut cases = casebook::read(path)?;
     let answers = answers(&cases.iter().map(|case| case.text.as_str()).collect::<Vec<_>>())?;
@@ -74,19 +74,19 @@ fn cases(path: &Path, answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>, gol
     Ok(stale)
 }
 
-/// Returns a line for each server block, or the one word of the answer.
+/// Returns one line per server block, or a single line if the oracle returned a status string.
 fn blocks(answer: &Value) -> Vec<String> {
     let word = answer.as_str().map(str::to_owned);
     word.into_iter().chain(answer.as_array().into_iter().flatten().map(Value::to_string)).collect()
 }
 
-/// Returns what CoreDNS' parser reads in each text.
+/// Parses each text with the CoreDNS parser.
 pub fn read_corefiles(oracle: &Path, texts: &[&str]) -> Result<Vec<Value>> {
     let answers = process::filtered(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
     Ok(serde_json::from_slice(&answers)?)
 }
 
-/// Compares or writes the answers to what the writer wrote; returns the name of the file when they differ.
+/// Checks or updates the golden file for the YAML writer's output. Returns its path if it is stale.
 fn written(oracle: &Path, folder: &Path, goldens: Goldens) -> Result<Vec<String>> {
     let answers = ask(oracle, std::fs::read(folder.join("streams.json"))?)?;
     let path = folder.join("answers.json");
@@ -97,12 +97,12 @@ fn written(oracle: &Path, folder: &Path, goldens: Goldens) -> Result<Vec<String>
     Ok((!is_kept).then(|| path.display().to_string()).into_iter().collect())
 }
 
-/// Returns what the program reads in each stream: the documents, and whether an error ended them.
+/// Parses each multi-document YAML text with the Kubernetes parser.
 pub fn read(oracle: &Path, streams: &[&str]) -> Result<Vec<Reading>> {
     read_streams(oracle, streams)?.iter().map(|lines| reading(lines)).collect()
 }
 
-/// Returns a line for each document and for the error.
+/// Returns the oracle's raw output for each input: one line per document, and one for an error.
 fn read_streams(oracle: &Path, streams: &[&str]) -> Result<Vec<Vec<String>>> {
     let answers: Vec<String> = serde_json::from_slice(&ask(oracle, serde_json::to_vec(streams)?)?)?;
     Ok(answers.iter().map(|answer| answer.split_terminator('\n').map(str::to_owned).collect()).collect())
@@ -119,7 +119,7 @@ fn reading(lines: &[String]) -> Result<Reading> {
     Ok(reading)
 }
 
-/// Hands a JSON array of streams to the program and returns the JSON array of its answers.
+/// Sends a JSON array of inputs to the oracle, and returns the JSON array of its results.
 fn ask(oracle: &Path, streams: Vec<u8>) -> Result<Vec<u8>> {
     process::filtered(&mut Command::new(oracle), streams)
 }

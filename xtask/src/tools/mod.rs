@@ -1,4 +1,4 @@
-//! The real programs that the tests ask, one module each.
+//! Downloads, builds and caches the reference tools that tests run, one module per tool. The task is called `judges`.
 
 pub mod argo_cd;
 pub mod clients;
@@ -19,7 +19,7 @@ use crate::prerequisites::{self, Need};
 use crate::process;
 use go::Compiler;
 
-/// Builds or fetches everything that can be had, or with `pin` chooses the versions of the control plane's libraries.
+/// Builds or downloads the tools. With `pin`, regenerates the control plane's go.mod and go.sum instead.
 pub fn run(args: &[String]) -> Result<()> {
     match args {
         [] => build_all(),
@@ -41,7 +41,7 @@ fn build_all() -> Result<()> {
     })
 }
 
-/// Builds what is written in Go: the control plane, Helm 3 and 4, kustomize and kubeconform.
+/// Builds the Go tools: the control plane, Helm 3 and 4, kustomize and kubeconform.
 pub fn build() -> Result<()> {
     kubernetes::build()?;
     for (program, module) in

@@ -1,4 +1,4 @@
-//! Prometheus as the system has it.
+//! Locates the system's Prometheus.
 
 use std::path::PathBuf;
 
@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use crate::prerequisites::{self, Need};
 use crate::process;
 
-/// Returns the folder of `prometheus` and `promtool`.
+/// Returns the directory that contains `prometheus` and `promtool`.
 pub fn programs() -> Result<PathBuf> {
     prerequisites::demand(&[Need::Prometheus])?;
     let program = process::find("prometheus").context("no prometheus on the PATH")?;

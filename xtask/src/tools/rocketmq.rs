@@ -1,4 +1,4 @@
-//! RocketMQ's own config classes, from the jars that the project has published.
+//! Downloads RocketMQ's published jars, and runs test classes against its config and ACL code.
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -13,13 +13,12 @@ use crate::{cache, process};
 /// The list of the releases; the library reads it too.
 const RELEASES: &str = "src/rocketmq/keys/data/releases.txt";
 
-/// The artifacts that hold config classes; not every release has each of them on Maven Central.
+/// The artifacts that contain config classes. Some releases lack some of them on Maven Central.
 const ARTIFACTS: [&str; 6] = ["common", "remoting", "store", "tiered-store", "auth", "proxy"];
 
-/// A version whose key table `rmq` carries, with the artifacts of [`ARTIFACTS`] that were published for it.
+/// A RocketMQ version for which `rmq` has a key table, and the [`ARTIFACTS`] that were published for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Release {
-    /// The version.
     pub version: String,
     artifacts: Vec<String>,
 }
@@ -35,7 +34,7 @@ impl Release {
         text.lines().map(release).collect::<Option<_>>().with_context(|| format!("{RELEASES} has an empty line"))
     }
 
-    /// Writes the list.
+    /// Writes the list of releases to [`RELEASES`].
     pub fn keep(releases: &[Self]) -> Result<()> {
         let line = |release: &Self| format!("{} {}\n", release.version, release.artifacts.join(" "));
         let text: String = releases.iter().map(line).collect();
@@ -48,7 +47,7 @@ impl Release {
         found.with_context(|| format!("no table for {version}"))
     }
 
-    /// Asks Maven what was published of a version.
+    /// Queries Maven for the artifacts that were published for a version.
     pub fn published(version: &str) -> Result<Self> {
         let mut artifacts = Vec::new();
         for artifact in ARTIFACTS {
@@ -64,12 +63,12 @@ impl Release {
         Ok(Self { version: version.to_owned(), artifacts })
     }
 
-    /// Returns false when the class is in an artifact that was never published for this version.
+    /// Returns whether an artifact was published for this version.
     pub fn has_published(&self, artifact: &str) -> bool {
         self.artifacts.iter().any(|published| published == artifact)
     }
 
-    /// Returns a command that runs one of our classes among this version's jars.
+    /// Returns a command that runs a class of tests/tools/rocketmq with this version's jars on the class path.
     pub fn java(&self, main_class: &str, options: &[&str]) -> Result<Command> {
         let mut command = Command::new("java");
         command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]).args(options);
@@ -89,7 +88,7 @@ impl Release {
     }
 }
 
-/// Fetches the jars of every release and compiles our classes against them.
+/// Downloads the jars of every release, and compiles the test classes against them.
 pub fn fetch() -> Result<()> {
     for release in Release::all()? {
         release.class_path()?;
@@ -97,7 +96,7 @@ pub fn fetch() -> Result<()> {
     Ok(())
 }
 
-/// Returns the folder with the jars of these `rocketmq-` artifacts and everything that they need.
+/// Returns the directory with the jars of these `rocketmq-` artifacts and their dependencies.
 pub fn jars(version: &str, artifacts: &[impl Display]) -> Result<PathBuf> {
     maven::libraries(&format!("rocketmq-{version}"), &format!("jars of RocketMQ {version}"), &pom(version, artifacts))
 }
@@ -117,21 +116,21 @@ fn pom(version: &str, artifacts: &[impl Display]) -> String {
     )
 }
 
-/// The versions whose servers are run: the usual one, and the one with the known defect.
+/// The versions whose servers the e2e tests run. Every run downloads the first.
 pub const SERVERS: [&str; 2] = ["4.9.7", "5.5.0"];
 
-/// Returns the folder with the jars of the servers and of the tools: what the image has as `lib`.
+/// Returns the directory with the server and tool jars, which corresponds to `lib` in the official image.
 pub fn servers(version: &str) -> Result<PathBuf> {
     let proxy = if version.starts_with('4') { None } else { Some("proxy") };
     jars(version, &["namesrv", "broker", "tools"].into_iter().chain(proxy).collect::<Vec<_>>())
 }
 
-/// Returns the folder with the classes of the proof's own client, compiled for this version.
+/// Returns the directory with the classes of the e2e test client, compiled for this version.
 pub fn driver(version: &str) -> Result<PathBuf> {
     classes("rocketmq-driver", "tests/e2e/java", version, &servers(version)?)
 }
 
-/// Returns a command that runs `Probe` of tests/tools/acl among these jars.
+/// Returns a command that runs `Probe` of tests/tools/acl with these jars on the class path.
 pub fn acl_probe(version: &str, jars: &Path) -> Result<Command> {
     let classes = classes("rocketmq-acl-probe", "tests/tools/acl", version, jars)?;
     let mut command = Command::new("java");
@@ -140,7 +139,7 @@ pub fn acl_probe(version: &str, jars: &Path) -> Result<Command> {
     Ok(command)
 }
 
-/// Returns the folder with the classes of every Java file in a folder of the project, compiled against these jars.
+/// Compiles the Java files in a project directory against these jars, and returns the directory with the classes.
 fn classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<PathBuf> {
     let mut paths = entries(&process::project_root().join(sources))?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "java"));
@@ -154,25 +153,22 @@ fn classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<Path
     })
 }
 
-/// What RocketMQ made of a key in a file.
+/// How RocketMQ interpreted a key in a config file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Read as written.
     Ok,
-    /// No class has a setter for it.
+    /// No config class has a setter for the key.
     Unknown,
-    /// Read as something else, or with blanks around it.
+    /// Read as a different value, or with surrounding whitespace.
     Different,
 }
 
 /// One key of one file, as RocketMQ read it.
 #[derive(Clone, Debug)]
 pub struct Finding {
-    /// The file.
     pub file: PathBuf,
-    /// What became of it.
     pub verdict: Verdict,
-    /// The key.
     pub key: String,
     /// The text in the file.
     pub written: String,
@@ -180,9 +176,9 @@ pub struct Finding {
     pub read: String,
 }
 
-/// Reads files of one role (`broker`, `namesrv`, `controller`) through the config classes of a version.
+/// Loads the config files of one role (`broker`, `namesrv`, `controller`) with the config classes of a version.
 ///
-/// Planted faults go through the same run: when RocketMQ's classes do not show them, the judge is broken and this fails.
+/// The same run loads a file with injected faults. If they go undetected, the reader is broken and this fails.
 pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<Finding>> {
     let planted = std::env::temp_dir().join(format!("rmq-planted-{}-{version}.conf", std::process::id()));
     std::fs::write(&planted, PLANTED)?;
@@ -215,7 +211,7 @@ fn finding(line: &str) -> Result<Finding> {
     Ok(Finding { file: file.into(), verdict, key: owned(key), written: owned(written), read: owned(read) })
 }
 
-/// Keys that every role knows, one sound, then an unknown one, a blank behind a number, and a misspelt boolean.
+/// Keys that every role has: a valid one, an unknown one, a number with a trailing space, and a misspelt boolean.
 const PLANTED: &str = "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 
 fn check_planted(findings: Vec<Finding>) -> Result<()> {
@@ -232,7 +228,7 @@ fn check_planted(findings: Vec<Finding>) -> Result<()> {
     Ok(())
 }
 
-/// Prints every key that is not read as it is written, and fails when there is one.
+/// Prints every key that RocketMQ does not read as written, and fails if there are any.
 pub fn check_all_read(findings: &[Finding]) -> Result<()> {
     let bad: Vec<&Finding> = findings.iter().filter(|finding| finding.verdict != Verdict::Ok).collect();
     for Finding { file, verdict, key, written, read } in &bad {
@@ -242,7 +238,7 @@ pub fn check_all_read(findings: &[Finding]) -> Result<()> {
     Ok(())
 }
 
-/// Fails when `rmq` accepts a time zone that Java does not know; one that is planted must be found.
+/// Fails if `rmq` accepts a time zone that Java does not know. An invalid zone is injected to test the check itself.
 pub fn check_time_zones() -> Result<()> {
     let names = std::fs::read_to_string(process::project_root().join("src/values/schema/format/timezones.txt"))?;
     let mut java = Release::find("4.9.7")?.java("TimeZones", &[])?;

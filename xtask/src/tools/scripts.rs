@@ -1,4 +1,4 @@
-//! Python and Node.js: libraries by the lists that pin them, and programs that no compiler reads.
+//! Installs the pinned dependencies of Python and Node.js programs, and checks that the programs start.
 
 use std::ffi::OsStr;
 use std::os::unix::fs::symlink;
@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::{cache, process};
 
-/// Prepares what lies in a folder with `requirements.txt`; returns the interpreter and the folder of its libraries.
+/// Installs a directory's `requirements.txt` into a cached venv. Returns the interpreter and the venv.
 pub fn python(folder: &Path) -> Result<(PathBuf, PathBuf)> {
     let requirements = std::fs::read_to_string(folder.join("requirements.txt"))?;
     let version = String::from_utf8(process::output(Command::new("python3").arg("--version"))?)?;
@@ -24,7 +24,7 @@ pub fn python(folder: &Path) -> Result<(PathBuf, PathBuf)> {
     Ok((libraries.join("bin/python"), libraries))
 }
 
-/// Prepares what lies in a folder with `package-lock.json`; returns the interpreter and the folder of its libraries.
+/// Installs a directory's `package-lock.json` into the cache. Returns the interpreter and the cache directory.
 pub fn node(folder: &Path) -> Result<(PathBuf, PathBuf)> {
     let lists = ["package.json", "package-lock.json"];
     let [package, lock] = lists.map(|name| std::fs::read_to_string(folder.join(name)));
@@ -44,17 +44,17 @@ pub fn node(folder: &Path) -> Result<(PathBuf, PathBuf)> {
     Ok((String::from_utf8(path)?.trim().into(), libraries))
 }
 
-/// Returns the folder of an interpreter: its own libraries lie there, beside `bin`.
+/// Returns an interpreter's installation prefix, which contains `bin` and its standard library.
 pub fn home(interpreter: &Path) -> Result<PathBuf> {
     let program = interpreter.canonicalize()?;
     let home = program.parent().and_then(Path::parent);
     Ok(home.with_context(|| format!("{} lies in no folder", program.display()))?.to_owned())
 }
 
-/// Starts a program with a count that it must refuse: before that, it has loaded all its libraries.
+/// Runs a client with an invalid `RMQ_COUNT`. It rejects that only after it has loaded all its libraries.
 pub fn try_out(interpreter: &Path, program: &Path) -> Result<()> {
     let mut command = Command::new(interpreter);
-    // Some libraries write a log below the home folder as soon as they are loaded.
+    // Some libraries write a log file in the home directory as soon as they are loaded.
     let home = program.parent().map_or(OsStr::new("/"), Path::as_os_str);
     command.arg(program).env("HOME", home).env("RMQ_COUNT", "0").stdin(Stdio::null());
     let output = command.output()?;

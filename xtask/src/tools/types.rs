@@ -1,4 +1,4 @@
-//! The types that others add to Kubernetes, as their makers install them into a cluster.
+//! Downloads the upstream CRDs of the custom resources that `rmq` renders.
 
 use std::path::{Path, PathBuf};
 
@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use super::go;
 use crate::{cache, process};
 
-/// Files of a module that define types; those that `rmq` renders.
+/// The CRD files to copy from a Go module.
 struct Types {
     module: &'static str,
     folder: &'static str,
@@ -27,7 +27,7 @@ const ALL: [Types; 2] = [
     },
 ];
 
-/// Returns the folder with the `CustomResourceDefinition` of each type.
+/// Returns the directory with all CRD files.
 pub fn all() -> Result<PathBuf> {
     let recipe: Vec<&str> =
         ALL.iter().flat_map(|types| [types.module].into_iter().chain(types.files.iter().copied())).collect();

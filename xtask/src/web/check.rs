@@ -1,4 +1,4 @@
-//! The steps of the page: what tests/page does with it in the real browser, and what an API server and a shell say of what it offers.
+//! The web UI's test steps: browser tests from tests/page, and a check of its downloads and commands on an API server.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,13 +11,13 @@ use crate::support::build::{self, Profile};
 use crate::tools::argo_cd;
 use crate::{dist, e2e, process};
 
-/// What the tests of the page need of the machine.
+/// The prerequisites of the browser tests in Chromium.
 pub const NEEDS: &[Need] = &[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Chromium];
 
-/// The same with Firefox.
+/// The prerequisites of the browser tests in Firefox.
 pub const FIREFOX_NEEDS: &[Need] = &[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Firefox];
 
-/// These and those of [`e2e::NEEDS`].
+/// The prerequisites of the browser tests, and of the control plane that their downloads are applied to.
 pub const APPLIED_NEEDS: &[Need] = &[
     Need::RustToolchain,
     Need::CCompiler,
@@ -30,34 +30,34 @@ pub const APPLIED_NEEDS: &[Need] = &[
     Need::Namespaces,
 ];
 
-/// The way of a user, on the site and in the page of one file.
+/// The tests that follow a typical user's path, on the site and in the single-file build.
 const TOUR: [&str; 2] = ["tour: preset", "tour: the same from one file"];
 
-/// What Playwright can do in a Firefox that is not its own: the other files need paper, axe-core or a focus that leaves the page.
+/// The tests that Playwright can run in a stock Firefox. The others need printing, axe-core, or focus outside the page.
 const FIREFOX_TESTS: [&str; 6] = ["commands:", "errors:", "form:", "map:", "policy:", "tour:"];
 
-/// Goes the way of a user with the module that the tests of parity take too.
+/// Runs the [`TOUR`] tests with the development build of the web module, which the parity tests also use.
 pub fn run_tour() -> Result<()> {
     browse(Profile::Dev, &build::target().join("page/tour"), &TOUR)
 }
 
-/// Tests the page in Firefox.
+/// Tests the web UI in Firefox.
 pub fn run_firefox() -> Result<()> {
     let program = process::find(FIREFOX).context("no Firefox on the path")?;
     browse_in(("--firefox", program), Profile::Dev, &build::target().join("page/firefox"), &FIREFOX_TESTS)
 }
 
-/// Tests everything about the page.
+/// Runs all browser tests.
 pub fn run() -> Result<()> {
     check(Profile::Dev)
 }
 
-/// Tests the page as it is shipped.
+/// Runs all browser tests on the release build.
 pub fn run_shipped() -> Result<()> {
     check(Profile::Dist)
 }
 
-/// Gives what the page offers to those for whom it is meant: its downloads to an API server, its commands to a shell.
+/// Applies the web UI's downloads to an API server, and runs its suggested commands in a shell.
 pub fn run_applied() -> Result<()> {
     let out = build::target().join("page/applied");
     browse(Profile::Dev, &out, &[&TOUR[..], &["commands: every tool"]].concat())?;
@@ -68,7 +68,7 @@ pub fn run_applied() -> Result<()> {
     e2e::take(&downloads, &commands(&out)?)
 }
 
-/// Returns a folder with the commands that the browser has left, and what they name.
+/// Returns the directory with the commands that the browser tests saved, after adding the files that they refer to.
 fn commands(out: &Path) -> Result<PathBuf> {
     let folder = out.join("commands");
     ensure!(folder.join("commands.json").is_file(), "the browser left no commands");
@@ -81,7 +81,7 @@ fn check(profile: Profile) -> Result<()> {
     browse(profile, &build::target().join("page/shots"), &[])
 }
 
-/// Runs the tests whose names have one of these words; without a word, all.
+/// Runs the tests whose names contain one of the filters, or all tests if there are none.
 fn browse(profile: Profile, out: &Path, words: &[&str]) -> Result<()> {
     browse_in(("--chromium", chromium::program()?), profile, out, words)
 }

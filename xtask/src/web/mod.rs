@@ -1,4 +1,4 @@
-//! The page: `cargo xtask web` builds it, as a site and as one file.
+//! `cargo xtask web`: builds the web UI, as a static site and as a single HTML file.
 
 mod check;
 mod serve;
@@ -19,16 +19,16 @@ pub use check::{
     run_firefox as check_firefox, run_shipped as check_shipped, run_tour as tour,
 };
 
-/// The page as it is shipped.
+/// The paths of a built web UI.
 #[derive(Clone, Debug)]
 pub struct Page {
-    /// The folder of the site.
+    /// The directory of the static site.
     pub site: PathBuf,
-    /// The page in one file.
+    /// The single-file build.
     pub file: PathBuf,
 }
 
-/// Builds the page, or serves it to whoever works on it.
+/// Builds the web UI, or starts the development server.
 pub fn run(args: &[String]) -> Result<()> {
     prerequisites::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm])?;
     match args {
@@ -40,9 +40,9 @@ pub fn run(args: &[String]) -> Result<()> {
     }
 }
 
-/// Builds the page, unless it is there as these sources make it; what is shipped is made smaller.
+/// Builds the web UI unless it is up to date. Release builds are also optimised with wasm-opt.
 ///
-/// Steps that run beside each other look at the same page: it is written once, while the others wait.
+/// Concurrent steps share the output, so a lock lets one of them build it while the others wait.
 pub fn build(profile: Profile) -> Result<Page> {
     let built = build::target().join("page");
     let page = Page { site: built.join("site"), file: built.join("rmq-page.html") };
@@ -67,16 +67,16 @@ pub fn build(profile: Profile) -> Result<Page> {
     Ok(page)
 }
 
-/// A module of the page, and the calls that it takes.
+/// A variant of the web module, and its path.
 type Module = (Calls, PathBuf);
 
-/// Builds what the page starts with, and the module with all calls.
+/// Builds the small module for the first load, and the module with all functions.
 fn modules(profile: Profile) -> Result<[Module; 2]> {
     let module = |calls| Ok::<_, anyhow::Error>((calls, build::web_module(profile, calls)?));
     Ok([module(Calls::Start)?, module(Calls::Whole)?])
 }
 
-/// Puts the modules with their glue where the page looks for them.
+/// Writes the modules and their JavaScript bindings to the directory that the web UI imports them from.
 fn engine(profile: Profile, modules: &[Module]) -> Result<()> {
     for (calls, module) in modules {
         let folder = build::target().join("page/engine").join(calls.folder());
@@ -90,7 +90,7 @@ fn engine(profile: Profile, modules: &[Module]) -> Result<()> {
     Ok(())
 }
 
-/// Returns a digest of everything that the page is made of.
+/// Returns a digest of all inputs of the web UI's build.
 fn sources(profile: Profile, modules: &[Module]) -> Result<String> {
     let mut files = Vec::new();
     collect(&npm::folder(), &mut files)?;
@@ -105,7 +105,7 @@ fn sources(profile: Profile, modules: &[Module]) -> Result<String> {
     Ok(format!("{:x?}\n", hash.finalize()))
 }
 
-/// Adds the files of a folder and of those in it, but for the packages of npm: the lock file stands for them.
+/// Collects a directory's files recursively. Skips `node_modules`, because the lockfile determines its contents.
 fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
     for entry in std::fs::read_dir(folder)? {
         let entry = entry?;

@@ -1,6 +1,6 @@
-//! `cargo xtask web --serve`: the page for whoever works on it.
+//! `cargo xtask web --serve`: the development server for the web UI.
 //!
-//! Vite reloads what changes in www; the module is built anew when the library or the edge changes.
+//! Vite reloads changes in www. The web module is rebuilt when the library or edges/web changes.
 
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
@@ -12,11 +12,11 @@ use crate::process;
 use crate::support::build::Profile;
 use crate::support::npm;
 
-/// Where the sources of the module are, from the project's root.
+/// The source directories of the web module, relative to the project root.
 const SOURCES: [&str; 4] = ["src", "templates", "agent", "edges/web/src"];
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// Serves until somebody ends it.
+/// Serves until the process is interrupted or Vite exits.
 pub fn run(port: &str) -> Result<()> {
     let mut built = newest()?;
     npm::install()?;
@@ -32,7 +32,7 @@ pub fn run(port: &str) -> Result<()> {
         let now = newest()?;
         if now != built {
             built = now;
-            // A mistake in the sources is told, and mended by the next change.
+            // Report a compile error and keep serving: the next change triggers another build.
             if let Err(error) = engine() {
                 eprintln!("    {error:#}");
             }
@@ -40,7 +40,7 @@ pub fn run(port: &str) -> Result<()> {
     }
 }
 
-/// Returns when the sources of the module changed last.
+/// Returns the latest modification time of the module's sources.
 fn newest() -> Result<Option<SystemTime>> {
     let mut newest = None;
     for folder in SOURCES {
@@ -56,7 +56,7 @@ fn visit(folder: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
         if path.is_dir() {
             visit(&path, newest)?;
         } else if let Ok(metadata) = path.metadata() {
-            // A file may be gone again: editors write that way.
+            // Ignore files that have disappeared: editors save through temporary files.
             *newest = (*newest).max(metadata.modified().ok());
         }
     }

@@ -1,4 +1,4 @@
-//! The folder outside the work tree in which built tools survive between runs.
+//! The tool cache: a directory outside the work tree that keeps built tools between runs.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 
-/// Returns the user's cache folder for `rmq` by the XDG rules, made if need be.
+/// Returns the XDG cache directory of `rmq`, and creates it if necessary.
 pub fn root() -> Result<PathBuf> {
     let base = match std::env::var_os("XDG_CACHE_HOME").map(PathBuf::from) {
         Some(path) if path.is_absolute() => path,
@@ -17,10 +17,10 @@ pub fn root() -> Result<PathBuf> {
     Ok(root)
 }
 
-/// Returns the folder of one tool, named after everything that its content depends on.
+/// Returns the cache directory of a tool, named after a hash of `recipe`: all inputs that its contents depend on.
 ///
-/// When it is there, it is complete: `make` fills a folder beside it, which is renamed at the end. Of several processes
-/// that want it at once, one makes it and the others wait.
+/// An existing directory is always complete, because `make` fills a temporary one that is renamed afterwards. If
+/// several processes request the same directory, one creates it and the others wait.
 pub fn keyed(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let root = root()?;
     let name = format!("{tool}-{}", digest(recipe));
@@ -48,7 +48,7 @@ pub fn destination(partial: &Path) -> PathBuf {
     partial.with_file_name(partial.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.'))
 }
 
-/// Holds the lock until it is dropped; the kernel drops it for a process that is killed.
+/// Takes an exclusive lock, held until the file is dropped. The kernel releases it if the process is killed.
 pub fn locked(path: &Path, tool: &str) -> Result<File> {
     let file = File::create(path).with_context(|| format!("cannot write {}", path.display()))?;
     if file.try_lock().is_err() {

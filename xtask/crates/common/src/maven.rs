@@ -1,4 +1,4 @@
-//! Maven: libraries by their build file, and what is compiled by it.
+//! Downloads dependencies and compiles projects with Maven.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,7 +10,7 @@ use crate::{cache, process};
 const COPY_DEPENDENCIES: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies";
 const GET: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:get";
 
-/// Returns the folder with every library that a build file needs at run time; `title` is for people.
+/// Returns the directory with the runtime dependencies of a POM. `title` is shown in the progress output.
 pub fn libraries(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
     let folder = cache::keyed(tool, &[COPY_DEPENDENCIES, pom], |folder| {
         let pom_path = folder.join("pom.xml");
@@ -23,14 +23,14 @@ pub fn libraries(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
     Ok(folder.join("lib"))
 }
 
-/// Fetches one artifact, `GROUP:NAME:VERSION`; fails when it was not published.
+/// Downloads one artifact, `GROUP:NAME:VERSION`. Fails if it is not published.
 pub fn fetch(artifact: &str) -> Result<()> {
     let mut maven = maven();
     maven.args([GET, "-Dtransitive=false"]).arg(format!("-Dartifact={artifact}"));
     process::step(artifact, || process::output(&mut maven).map(drop))
 }
 
-/// Compiles what lies beside a build file, as its author would.
+/// Runs `mvn compile` for the `pom.xml` in a directory.
 pub fn compile(folder: &Path) -> Result<()> {
     process::output(maven().arg("-f").arg(folder.join("pom.xml")).arg("compile")).map(drop)
 }

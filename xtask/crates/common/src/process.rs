@@ -1,4 +1,4 @@
-//! Running other programs, with their words shown when they fail.
+//! Runs child processes, and reports their stderr when they fail.
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ pub fn project_root() -> PathBuf {
     manifest.ancestors().nth(3).unwrap_or(manifest).to_path_buf()
 }
 
-/// Returns a call of the cargo that runs this program, in the root of the work tree.
+/// Returns a command for the cargo that started this program, run in the root of the work tree.
 pub fn cargo() -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(project_root());
@@ -31,7 +31,7 @@ pub fn find(program: &str) -> Option<PathBuf> {
     std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
 }
 
-/// Runs a program to its end with its output shown; fails when it fails.
+/// Runs a command with inherited stdout and stderr. Fails unless it exits successfully.
 pub fn run(command: &mut Command) -> Result<()> {
     let name = name_of(command);
     let status = command.status().with_context(|| format!("cannot start {name}"))?;
@@ -41,7 +41,7 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a program to its end and returns what it printed; shows its errors only when it fails.
+/// Runs a command and returns its stdout. If it fails, the error contains its stderr.
 pub fn output(command: &mut Command) -> Result<Vec<u8>> {
     let name = name_of(command);
     let output = command.stdin(Stdio::null()).output().with_context(|| format!("cannot start {name}"))?;
@@ -51,7 +51,7 @@ pub fn output(command: &mut Command) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Hands bytes to the standard input of a program and returns what it printed; shows its errors only when it fails.
+/// Like [`output`], but writes `input` to the command's stdin.
 pub fn filtered(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8>> {
     let name = name_of(command);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -67,7 +67,7 @@ pub fn filtered(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Runs a quiet program to its end and says every 20 seconds that it still runs.
+/// Runs a long, silent command, and prints the elapsed time every 20 seconds.
 pub fn run_long(title: &str, command: &mut Command) -> Result<()> {
     let name = name_of(command);
     let mut child = command.stdin(Stdio::null()).spawn().with_context(|| format!("cannot start {name}"))?;
@@ -90,7 +90,7 @@ pub fn run_long(title: &str, command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Says what is being done, does it, and says how long it took.
+/// Prints `title`, runs `work`, and prints its duration.
 pub fn step<T>(title: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("==> {title}");
     let start = Instant::now();

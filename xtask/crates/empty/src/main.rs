@@ -1,3 +1,3 @@
-//! Does nothing: the cost of a process by itself.
+//! Does nothing. Benchmarks use it to measure the cost of starting a process.
 
 fn main() {}

@@ -1,6 +1,6 @@
-//! `glue MODULE FOLDER node|page`: makes the JavaScript for a module, with types for the page.
+//! `glue MODULE DIR node|page`: generates JavaScript bindings for a module; `page` adds TypeScript declarations.
 //!
-//! A program of its own, because wasm-bindgen takes longer to compile than all tasks together.
+//! This is separate from `xtask`, because wasm-bindgen takes longer to compile than all tasks together.
 
 use anyhow::{Context, Result, bail};
 use wasm_bindgen_cli_support::Bindgen;

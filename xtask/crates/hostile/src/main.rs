@@ -1,7 +1,7 @@
-//! A guest that tries to leave the sandbox, and says on stdout what it has got: a line for each thing.
+//! A test guest that tries to escape the sandbox, and prints one line for each access that succeeds.
 //!
-//! The words of its call are not those of `rmq`: `render -f FILE` and the like open what they open, and what stands
-//! behind `--` tells what to try: `see PATH…`, `write PATH…`, `put PATH…`, `spin`, `swell`, `sink`, `break`, `exit`.
+//! The launcher grants access according to the arguments before `--`, such as `render -f FILE`. The arguments after it
+//! select the action: `see PATH…`, `write PATH…`, `put PATH…`, `spin`, `swell`, `sink`, `break` or `exit`.
 
 #![expect(clippy::disallowed_methods, clippy::print_stdout, reason = "a program of the tests")]
 
@@ -58,7 +58,7 @@ fn write(paths: &[String]) {
     }
 }
 
-/// Renames a file that it makes under the first path to each of the others.
+/// For each path after the first, creates a file at the first path and renames it to that path.
 fn put(paths: &[String]) {
     let Some((part, files)) = paths.split_first() else { return };
     for file in files {

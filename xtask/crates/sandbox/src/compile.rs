@@ -1,4 +1,4 @@
-//! `rmq.cwasm`: machine code for any processor of an architecture.
+//! Builds `rmq.cwasm`: machine code that runs on every CPU of an architecture.
 
 use std::fs;
 use std::path::Path;
@@ -8,7 +8,7 @@ use rmq_launcher::{artifact, engine};
 use sha2::{Digest, Sha256};
 use wasmtime::Engine;
 
-/// Compiles a module for the launcher on a machine, such as `aarch64-linux`, unless that has been done.
+/// Compiles a module for the launcher on a platform such as `aarch64-linux`, unless the output is up to date.
 pub fn compile(module: &Path, file: &Path, machine: &str) -> Result<()> {
     ensure!(file.ends_with(artifact::NAME), "the launcher looks for {}", artifact::NAME);
     let wasm = fs::read(module).with_context(|| format!("no {}", module.display()))?;
@@ -19,16 +19,16 @@ pub fn compile(module: &Path, file: &Path, machine: &str) -> Result<()> {
         return Ok(());
     }
     let code = engine.precompile_module(&wasm)?;
-    // The launcher maps the file: one that runs keeps the old one.
+    // Rename instead of overwriting: a running launcher has the old file mapped.
     let aside = file.with_extension("cwasm.part");
     fs::write(&aside, artifact::seal(code, artifact::VERSION, machine))?;
     fs::rename(&aside, file)?;
     Ok(fs::write(made_from, key)?)
 }
 
-/// Returns the engine of the launcher with the compiler.
+/// Returns an engine with the launcher's configuration and a compiler.
 ///
-/// With a target that is named, the compiler takes only what every processor of the architecture has.
+/// With an explicit target, the compiler uses only the architecture's baseline CPU features.
 fn compiler(machine: &str) -> Result<Engine> {
     let mut config = engine::config();
     config.target(&target_triple(machine)?)?;
@@ -46,7 +46,7 @@ fn target_triple(machine: &str) -> Result<String> {
     Ok(format!("{arch}-{system}"))
 }
 
-/// Returns what the file depends on: the module, the compiler with its settings, and the footer.
+/// Returns the cache key of the output: the module, the compiler and its settings, and the footer's fields.
 fn key(engine: &Engine, wasm: &[u8], machine: &str) -> String {
     use std::hash::{DefaultHasher, Hash as _, Hasher as _};
     let mut settings = DefaultHasher::new();

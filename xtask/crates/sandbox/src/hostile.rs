@@ -1,4 +1,4 @@
-//! A guest that tries to leave the sandbox, in the place of `rmq`: what it gets is what the call names, and no more.
+//! Runs a hostile guest instead of `rmq`, and checks that it can access only the paths that its arguments name.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -13,7 +13,7 @@ use wasmtime::Engine;
 use crate::compile::compile;
 use crate::{PROGRAM, replace};
 
-/// What the guest is told to try, behind the words that the launcher reads; and every line that it may say.
+/// The launcher's arguments with the guest's action after `--`, and the exact lines that the guest must print.
 const TRIALS: &[(&str, &[&str])] = &[
     ("render -- see / . .. /etc /etc/passwd values.yaml {} {}/values.yaml out /proc/self/environ", &[]),
     ("render -f - --context . -- see . values.yaml", &[]),
@@ -29,7 +29,7 @@ const TRIALS: &[(&str, &[&str])] = &[
         "render --output-dir out -- see out out/a out/link values.yaml out/../values.yaml {}/out out/sub/b",
         &["listed out: 3", "found out", "read out/a: 1", "found out/a", "found out/link"],
     ),
-    // A link may be renamed; what it leads to is not touched.
+    // A symbolic link may be renamed, but its target must not change.
     (
         "render --output-dir out -- write out/a out/link out/../values.yaml values.yaml out/sub/b {}/out/c /c",
         &["written out/a", "renamed out/a", "renamed out/link"],
@@ -43,14 +43,14 @@ const TRIALS: &[(&str, &[&str])] = &[
     ("init out/new.yaml -- see . out out/new.yaml out/a out/link out/.a.rmq-part", &["listed out: 0", "found out"]),
 ];
 
-/// How a guest ends that breaks a limit or breaks down.
+/// Actions that exceed a limit or trap, each with the expected error.
 const ENDS: &[(&str, &str)] = &[
     ("swell", "the work needs more than 1024 MiB"),
     ("sink", "the input is nested deeper than the sandbox allows"),
     ("break", "the program has broken down"),
 ];
 
-/// Tries everything with the launcher of a folder and this module in its sandbox.
+/// Runs all cases with the launcher in the directory `launcher`, and `module` as its guest.
 pub fn check(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
     let place = Place::make(launcher, module, scratch)?;
     for (call, want) in TRIALS {
@@ -83,7 +83,7 @@ pub fn check(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The launcher with the hostile guest, and a folder with something to take.
+/// A copy of the launcher with the hostile guest, and a working directory with files for the guest to try.
 struct Place {
     root: PathBuf,
     folder: PathBuf,
@@ -123,7 +123,7 @@ impl Place {
         command.current_dir(&self.folder).stdin(std::process::Stdio::null()).output().context("the launcher")
     }
 
-    /// The limit of time, in this process, because nobody waits a minute for a test.
+    /// Tests the time limit in this process, where it can be lowered from one minute to one second.
     fn time_limit(&self) -> Result<()> {
         let engine = Engine::new(&engine::config())?;
         let module =

@@ -1,6 +1,6 @@
-//! Compiles modules ahead of time for the launcher, and tries to break it with such files.
+//! Compiles modules ahead of time for the launcher, and tests the launcher with invalid and hostile modules.
 //!
-//! A program of its own: the compiler takes longer to compile than all tasks together, and only the launcher needs it.
+//! This is separate from `xtask`: the compiler takes longer to build than all tasks, and only the launcher needs it.
 
 mod compile;
 mod hostile;
@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 
-/// The program under both names that the launcher's folder has.
+/// The two file names of the launcher.
 const PROGRAMS: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
 const PROGRAM: &str = PROGRAMS[0];
 
@@ -33,7 +33,7 @@ fn main() -> Result<()> {
     }
 }
 
-/// Puts a copy in the place of a program that may still run.
+/// Replaces an executable that may still be running.
 fn replace(from: &Path, to: &Path) -> Result<()> {
     let _ = fs::remove_file(to);
     fs::copy(from, to).with_context(|| format!("cannot write {}", to.display())).map(drop)

@@ -1,4 +1,4 @@
-//! Files that must not be run: each is refused in one line that tells the way out.
+//! Checks that the launcher rejects an invalid `rmq.cwasm` with a one-line error that suggests an alternative.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -11,7 +11,7 @@ use wasmtime::{Engine, ModuleVersionStrategy};
 
 use crate::{PROGRAM, PROGRAMS, replace};
 
-/// Tries each with the launcher of the first folder, in the second.
+/// Copies the launcher from the directory `launcher` to `dir`, and runs it there with each invalid file.
 pub fn check(launcher: &Path, folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
     for name in PROGRAMS {
@@ -34,7 +34,7 @@ pub fn check(launcher: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What is tried: its name, the file if there is one, and a part of the message.
+/// A description, the file's contents (`None` if it is missing), and a substring of the expected error.
 type Case = (String, Option<Vec<u8>>, &'static str);
 
 fn cases(sound: &[u8]) -> Result<Vec<Case>> {
@@ -72,7 +72,7 @@ fn with_hole(sound: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// Compiles a module as another version of wasmtime does.
+/// Compiles a module that claims to come from another version of wasmtime.
 fn of_another_wasmtime() -> Result<Vec<u8>> {
     let mut config = engine::config();
     config.module_version(ModuleVersionStrategy::Custom("47".to_owned()))?;
@@ -86,7 +86,7 @@ fn of_other_settings() -> Result<Vec<u8>> {
     Ok(Engine::new(&config)?.precompile_module(EMPTY)?)
 }
 
-/// A module of WebAssembly that holds nothing.
+/// An empty WebAssembly module.
 const EMPTY: &[u8] = b"\0asm\x01\0\0\0";
 
 fn refused(program: &Path, want: &str) -> Result<()> {
@@ -98,7 +98,7 @@ fn refused(program: &Path, want: &str) -> Result<()> {
     Ok(())
 }
 
-/// krew reaches the program through a link: what it runs lies beside the program, not beside the link.
+/// krew runs the launcher through a symbolic link. The launcher must find its module next to the link's target.
 fn through_a_link(launcher: &Path, folder: &Path) -> Result<()> {
     let link = folder.join("linked");
     let _ = fs::remove_file(&link);

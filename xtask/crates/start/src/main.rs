@@ -1,6 +1,6 @@
-//! What `cargo xtask` runs first: it says at once what happens, compiles the tasks, and becomes them.
+//! The entry point of `cargo xtask`: prints usage and progress at once, then compiles and executes the task's program.
 //!
-//! **Invariant:** it depends on no crate, so that a fresh machine has it within seconds.
+//! **Invariant:** it has no dependencies, so that it compiles within seconds on a fresh machine.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -40,7 +40,7 @@ usage: cargo xtask TASK
   rocketmq VERSION       adds the keys of a RocketMQ version from its jars
   keys [--check]         writes the RocketMQ key tables from the published jars; --check compares them";
 
-/// What a long task says before anything is compiled.
+/// Messages that long tasks print before anything is compiled.
 const OPENINGS: [(&str, &str); 2] = [
     (
         "test",
@@ -75,7 +75,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Compiles the tasks and returns their program, which cargo puts beside this one.
+/// Builds a package and returns its executable, which cargo puts in the same directory as this one.
 fn compiled(package: &str) -> io::Result<PathBuf> {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["build", "--quiet", "--package", package]).current_dir(env!("CARGO_MANIFEST_DIR"));
@@ -86,7 +86,7 @@ fn compiled(package: &str) -> io::Result<PathBuf> {
     Ok(std::env::current_exe()?.with_file_name(format!("{package}{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// Runs a quiet program to its end, and says every ten seconds that it still runs.
+/// Runs a silent command, and prints the elapsed time every ten seconds.
 fn patient(mut command: Command) -> io::Result<ExitStatus> {
     let start = Instant::now();
     let mut child = command.spawn()?;

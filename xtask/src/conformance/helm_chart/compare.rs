@@ -1,4 +1,4 @@
-//! What Helm prints against what `rmq` renders, object by object.
+//! Compares the output of Helm with that of `rmq render`, object by object.
 
 use std::collections::BTreeMap;
 
@@ -7,13 +7,13 @@ use rmq::diagnostic::source::Sources;
 use rmq::k8s::documents;
 use serde_json::{Value, json};
 
-/// What Helm wants on every object, and what the chart therefore adds.
+/// The standard Helm labels, which the chart adds to every object.
 const HELM_LABELS: [&str; 2] = ["app.kubernetes.io/managed-by", "helm.sh/chart"];
 
-/// What keeps `helm uninstall` from deleting a volume under its claim.
+/// The annotation that stops `helm uninstall` from deleting a PersistentVolume that a PVC still uses.
 const POLICY: &str = "helm.sh/resource-policy";
 
-/// Returns the objects of a stream; documents without one are left out.
+/// Parses multi-document YAML into objects, skipping empty documents.
 pub fn read(stream: &str) -> Result<Vec<Value>> {
     let mut sources = Sources::new();
     let source = sources.add("helm", stream);
@@ -27,7 +27,7 @@ pub fn read(stream: &str) -> Result<Vec<Value>> {
     Ok(objects)
 }
 
-/// Fails unless Helm prints exactly the objects that are wanted, each with what Helm wants and else with the same fields.
+/// Fails unless Helm prints exactly the expected objects, each with Helm's metadata and otherwise unchanged.
 pub fn ensure_same(wanted: &[Value], printed: &[Value]) -> Result<()> {
     let (wanted, printed) = (by_name(wanted)?, by_name(printed)?);
     let names = |objects: &BTreeMap<String, Value>| objects.keys().cloned().collect::<Vec<_>>().join(", ");
@@ -40,7 +40,7 @@ pub fn ensure_same(wanted: &[Value], printed: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless the test of a chart is the smoke test, but for its name and the annotations of a hook.
+/// Fails unless the chart's test hook equals the smoke test, apart from its name and hook annotations.
 pub fn ensure_test(smoke_test: &[Value], hooks: &[Value]) -> Result<()> {
     let [wanted] = smoke_test else { anyhow::bail!("the smoke test is not one object") };
     let [printed] = hooks else { anyhow::bail!("there are {} hooks instead of one", hooks.len()) };

@@ -1,4 +1,4 @@
-//! Every value changed once, from the table of tests/rules: the chart hands each of them on, and its test follows.
+//! Changes each value in turn, as listed in tests/rules/flips.txt. The chart and its test hook must follow each change.
 
 use std::path::PathBuf;
 
@@ -7,13 +7,13 @@ use anyhow::{Context, Result, anyhow, ensure};
 use super::helm::{Helm, Place};
 use crate::process;
 
-/// A call, and whether `rmq` itself refuses it.
+/// The arguments that change one value, and whether `rmq` rejects them.
 struct Flip {
     args: Vec<String>,
     is_refused: bool,
 }
 
-/// Asks these Helms about every row, as many at a time as there are cores; returns how many rows there are.
+/// Checks every row with these Helm versions, in parallel. Returns the number of rows.
 pub fn run(place: &Place, helms: &[Helm]) -> Result<usize> {
     let flips = read()?;
     ensure!(flips.len() > 150, "the table has {} rows", flips.len());
@@ -43,7 +43,7 @@ fn judge_by(place: &Place, helm: &Helm, flip: &Flip) -> Result<()> {
     super::ensure_rendered(helm, &place.chart, &flip.args)
 }
 
-/// Reads the table; tests/rules/flips.rs says how it is written.
+/// Reads the table. tests/rules/flips.rs documents its format.
 fn read() -> Result<Vec<Flip>> {
     let root = process::project_root();
     let table = std::fs::read_to_string(root.join("tests/rules/flips.txt"))?;
@@ -65,7 +65,7 @@ fn read() -> Result<Vec<Flip>> {
     Ok(flips)
 }
 
-/// Writes the first `{a,b}` of a path out, and the others of the results.
+/// Expands every `{a,b}` in a path, like a shell's brace expansion.
 fn expand(path: &str) -> Vec<String> {
     let Some((before, (words, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))

@@ -1,4 +1,4 @@
-//! How both Helms are called: with nothing of this user's settings, and with `rmq` as their post-renderer.
+//! Runs Helm 3 and 4 with `rmq` as the post-renderer, isolated from the user's settings.
 
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::{Path, PathBuf};
@@ -11,20 +11,20 @@ use crate::support::build::{self, Profile};
 use crate::tools::go::{self, Compiler};
 use crate::{dist, process};
 
-/// The name of the plugin that Helm 4 wants in place of a path.
+/// The name of the post-renderer plugin. Helm 4 takes a plugin name instead of a path.
 pub const PLUGIN: &str = "rmq-post-renderer";
 
-/// The folder of this step and what is in it.
+/// The step's working directory, the chart, and the Helm versions to test.
 pub struct Place {
     pub folder: PathBuf,
     pub chart: PathBuf,
     pub helms: Vec<Helm>,
 }
 
-/// A Helm with a home of its own.
+/// A Helm version with its own home directory.
 pub struct Helm {
     pub name: &'static str,
-    /// Helm 4 throws away what a post-renderer prints on stderr.
+    /// False for Helm 4, which discards a post-renderer's stderr.
     pub shows_errors: bool,
     program: PathBuf,
     home: PathBuf,
@@ -33,7 +33,7 @@ pub struct Helm {
 }
 
 impl Place {
-    /// Makes one with both Helms and the package that users install.
+    /// Sets up both Helm versions with the package that users install.
     pub fn make() -> Result<Self> {
         let (folder, rmq) = (build::new_folder("helm-chart")?, build::native("rmq", Profile::Dev)?);
         let package = dist::unpacked(PLUGIN, Profile::Dev, "helm-chart")?;
@@ -41,7 +41,7 @@ impl Place {
         Ok(Self::with(folder, helms))
     }
 
-    /// Makes one with Helm 4 alone, and the native program where the package has the launcher.
+    /// Sets up only Helm 4, with the native program instead of the launcher.
     pub fn quick() -> Result<Self> {
         let (folder, rmq) = (build::new_folder("helm-chart-quick")?, build::native("rmq", Profile::Dev)?);
         let package = native_package(&folder, &rmq)?;
@@ -74,7 +74,7 @@ fn native_package(folder: &Path, rmq: &Path) -> Result<PathBuf> {
     Ok(package)
 }
 
-/// Copies a folder in place of what was there.
+/// Copies a directory recursively, replacing the destination.
 pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
     build::emptied(to)?;
     for entry in std::fs::read_dir(from)? {
@@ -90,7 +90,7 @@ pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
 }
 
 impl Helm {
-    /// Helm 3 takes the path of the program in the package.
+    /// Helm 3 takes the path of the post-renderer's executable.
     fn three(folder: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let post_renderer = ["--post-renderer".to_owned(), package.join("bin").join(PLUGIN).display().to_string()];
         Ok(Self {
@@ -103,7 +103,7 @@ impl Helm {
         })
     }
 
-    /// Helm 4 takes the package as a plugin that is installed.
+    /// Helm 4 needs the package installed as a plugin.
     fn four(folder: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let helm = Self {
             name: "helm-4",
@@ -118,19 +118,19 @@ impl Helm {
         Ok(helm)
     }
 
-    /// Returns what `helm template` prints with the post-renderer.
+    /// Returns the output of `helm template` with the post-renderer.
     pub fn template(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
         self.template_plain(chart, release, &[&self.post_renderer, args].concat())
     }
 
-    /// Returns what `helm template` prints.
+    /// Returns the output of `helm template` without the post-renderer.
     pub fn template_plain(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
         let output = self.call(&Self::template_call(chart, release, args), None)?;
         ensure!(output.status.success(), "helm template {}: {}", args.join(" "), words(&output));
         Ok(String::from_utf8(output.stdout)?)
     }
 
-    /// Returns what Helm says when these values are refused; fails unless they are.
+    /// Fails unless `helm template` rejects these values. Returns its stderr.
     pub fn refused(&self, chart: &Path, release: (&str, &str), args: &[&str], report: &Path) -> Result<String> {
         let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
         let args = [&self.post_renderer[..], &args].concat();
@@ -140,14 +140,14 @@ impl Helm {
         Ok(words(&output))
     }
 
-    /// Fails unless `helm lint` is content with a chart.
+    /// Fails unless the chart passes `helm lint --strict`.
     pub fn lint(&self, chart: &Path) -> Result<()> {
         let output = self.call(&["lint".to_owned(), "--strict".to_owned(), chart.display().to_string()], None)?;
         ensure!(output.status.success(), "helm lint: {}{}", String::from_utf8_lossy(&output.stdout), words(&output));
         Ok(())
     }
 
-    /// Runs a line of a page in a folder; `helm` and `rmq` are the programs of this test.
+    /// Runs a shell command in a directory, with the `helm` and `rmq` under test on the PATH.
     pub fn shell(&self, folder: &Path, line: &str) -> Result<Output> {
         let bin = self.home.join("bin");
         if !bin.is_dir() {

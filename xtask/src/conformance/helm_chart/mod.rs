@@ -1,6 +1,6 @@
-//! charts/rocketmq through the real Helm 3 and 4, without a cluster: what `helm template` prints is what `rmq` renders.
+//! Checks that `helm template` of charts/rocketmq prints the same objects as `rmq render`, in Helm 3 and 4.
 //!
-//! What an API server makes of it is shown by the scenarios `helm` and `helm-boot` of the proof.
+//! No cluster is involved. The e2e scenarios `helm` and `helm-boot` test the chart against an API server.
 
 mod compare;
 mod flips;
@@ -19,7 +19,7 @@ use helm::{Helm, Place};
 /// The name and the namespace of every release here.
 const RELEASE: (&str, &str) = ("orders", "mq");
 
-/// Asks Helm 4 alone, about the examples and a few mistakes.
+/// Checks only Helm 4, with the examples and a few invalid values.
 pub fn run_quick() -> Result<()> {
     let place = Place::quick()?;
     let [helm] = place.helms.as_slice() else { bail!("one Helm is expected") };
@@ -29,15 +29,15 @@ pub fn run_quick() -> Result<()> {
     failures(helm, &place)
 }
 
-/// Asks both Helms about everything but single values, about which it asks Helm 3: its templates are those of Helm 4.
+/// Checks both Helm versions. Individual values are checked only with Helm 3, which has the same template engine.
 ///
-/// Fails when one answers otherwise, or when a planted fault is not seen.
+/// Fails if the output differs from `rmq render`, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
     let place = Place::make()?;
     ask(&place, &place.helms[..1])
 }
 
-/// Asks both Helms about single values too.
+/// Like [`run`], but checks individual values with both Helm versions.
 pub fn run_all() -> Result<()> {
     let place = Place::make()?;
     ask(&place, &place.helms)
@@ -60,14 +60,14 @@ fn ask(place: &Place, about_values: &[Helm]) -> Result<()> {
     planted(place)
 }
 
-/// Returns the objects that a release with these values has, and the Job of its test.
+/// Returns the regular objects and the hooks of a release with these values.
 fn released(helm: &Helm, chart: &Path, args: &[String]) -> Result<(Vec<Value>, Vec<Value>)> {
     let printed = helm.template(chart, RELEASE, args)?;
     let objects = compare::read(&printed)?;
     Ok(objects.into_iter().partition(|object| object["metadata"]["annotations"]["helm.sh/hook"].is_null()))
 }
 
-/// Fails unless a release has the objects that `rmq render` prints, and its test the content of the smoke test.
+/// Fails unless the release has the objects that `rmq render` prints, and its test hook matches the smoke test.
 fn ensure_rendered(helm: &Helm, chart: &Path, args: &[String]) -> Result<()> {
     let (objects, hooks) = released(helm, chart, args)?;
     compare::ensure_same(&helm.rendered(RELEASE, args)?, &objects)?;
@@ -92,7 +92,7 @@ fn example_files() -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Without the post-renderer a kind is left whose name says what is missing.
+/// Without the post-renderer, the output must contain a kind whose name tells the user what is missing.
 fn forgotten(helm: &Helm, chart: &Path) -> Result<()> {
     let plain = compare::read(&helm.template_plain(chart, RELEASE, &[])?)?;
     let kinds: Vec<&str> = plain.iter().filter_map(|object| object["kind"].as_str()).collect();
@@ -103,7 +103,7 @@ fn forgotten(helm: &Helm, chart: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What the values break: the schema in Helm itself, the rules in `rmq`, whose report Helm 4 does not show.
+/// Helm rejects schema violations itself. `rmq` rejects rule violations, but Helm 4 does not show its report.
 fn failures(helm: &Helm, place: &Place) -> Result<()> {
     let report = place.folder.join(format!("{}-report.txt", helm.name));
     for (set, code) in [("broker.replicas=1", "RMQ404"), ("broker.config.flushDiskTyp=SYNC_FLUSH", "RMQ302")] {
@@ -121,7 +121,7 @@ fn failures(helm: &Helm, place: &Place) -> Result<()> {
     Ok(())
 }
 
-/// Faults in a copy of the chart; each must be seen, and is named by what is replaced.
+/// Faults to inject into a copy of the chart: the file, the old text and the new text. Each must be detected.
 const FAULTS: &[(&str, &str, &str)] = &[
     ("templates/tests/smoke-test.yaml", "terminationGracePeriodSeconds: 5", "terminationGracePeriodSeconds: 6"),
     ("templates/tests/smoke-test.yaml", "$test.priorityClassName", "$test.priority"),

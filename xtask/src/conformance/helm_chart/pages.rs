@@ -1,4 +1,4 @@
-//! The calls of `helm` that the pages show, run as they stand there.
+//! Runs the `helm template` commands in the documentation verbatim.
 
 use std::path::Path;
 
@@ -7,11 +7,11 @@ use anyhow::{Context, Result, ensure};
 use super::helm::{Helm, Place, copy_folder};
 use crate::process;
 
-/// Pages, and the least number of calls on each that need no cluster.
+/// Each page, and the minimum number of `helm template` commands on it.
 const PAGES: &[(&str, usize)] = &[("docs/helm-chart.md", 3), ("charts/rocketmq/README.md", 1)];
 
-/// Runs every line that begins with `helm template`; those with the path of a program are for Helm 3, those with the
-/// name of a plugin for Helm 4.
+/// Runs every line that starts with `helm template`. Lines that name the post-renderer's executable are for Helm 3, and
+/// lines that name the plugin are for Helm 4.
 pub fn run(helm: &Helm, place: &Place) -> Result<()> {
     let root = process::project_root();
     let folder = place.folder.join("pages");

@@ -1,4 +1,4 @@
-//! The chart inside a chart of others: twice, under aliases, with what Helm puts into the values of every subchart.
+//! Uses the chart as a subchart: twice, under aliases, with the values that Helm adds to every subchart.
 
 use std::path::{Path, PathBuf};
 
@@ -21,7 +21,7 @@ global: {imageRegistry: registry.example.com, storageClass: fast}
 events: {enabled: true, clusterName: Events}
 audit: {enabled: true, fullnameOverride: audit-log, broker: {groups: 2}}
 ";
-/// An object of the parent itself, and a test of its own.
+/// The parent chart's own object and test hook.
 const TEMPLATE: &str = "\
 apiVersion: v1
 kind: ConfigMap
@@ -33,7 +33,7 @@ metadata: {name: shop-test, annotations: {helm.sh/hook: test}}
 spec: {containers: [{name: test, image: busybox}]}
 ";
 
-/// Fails unless both clusters are there with names of their own, and one alone when the other is switched off.
+/// Fails unless both clusters render with distinct names, and disabling one subchart removes only that cluster.
 pub fn run(helm: &Helm, place: &Place) -> Result<()> {
     let chart = make(place)?;
     let both = compare::read(&helm.template(&chart, RELEASE, &[])?)?;
@@ -64,7 +64,7 @@ fn make(place: &Place) -> Result<PathBuf> {
     Ok(chart)
 }
 
-/// Returns kind and name of each object; fails when one stands twice.
+/// Returns `Kind/name` for each object. Fails on duplicates.
 fn names(objects: &[Value]) -> Result<Vec<String>> {
     let text = |value: &Value| value.as_str().map(str::to_owned).context("an object without kind or name");
     let mut names = Vec::new();

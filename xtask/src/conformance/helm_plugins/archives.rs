@@ -1,4 +1,4 @@
-//! The archives: installed by Helm 4 as they are, by Helm 3 once they are unpacked, and that for kubectl and krew.
+//! Installs the release archives: directly in Helm 4, extracted in Helm 3, and the kubectl plugin as krew does.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,10 +10,9 @@ use super::{Party, URL, wasm};
 use crate::support::build;
 use crate::{dist, process};
 
-/// The packages of Helm.
+/// The names of the Helm plugin packages.
 pub const PLUGINS: [&str; 3] = ["rmq", "rmq-post-renderer", "rmq-wasm"];
 
-/// Checks all of them.
 pub fn check(party: &Party) -> Result<()> {
     let helm = Helm::new(Version::Four, "archives")?;
     for name in PLUGINS {
@@ -29,7 +28,7 @@ pub fn check(party: &Party) -> Result<()> {
     for_krew(party)
 }
 
-/// Helm 3 takes folders: what the page says is unpacked first.
+/// Helm 3 installs only directories, so the documentation says to extract the archive first.
 fn in_helm_3(party: &Party) -> Result<()> {
     let helm = Helm::new(Version::Three, "archives")?;
     let archive = party.shipped.archive("rmq")?;
@@ -39,7 +38,7 @@ fn in_helm_3(party: &Party) -> Result<()> {
     helm.call(&["rmq", "render"])?.success("helm rmq render").map(drop)
 }
 
-/// Every archive holds its folder, the licence, and for Helm one plugin.yaml alone.
+/// Every archive must match its checksum and contain one licence. Helm plugins must contain exactly one plugin.yaml.
 fn every_one_is_whole(party: &Party) -> Result<()> {
     for name in PLUGINS.iter().chain(&["kubectl-rmq"]) {
         let mut tar = Command::new("tar");
@@ -57,7 +56,7 @@ fn every_one_is_whole(party: &Party) -> Result<()> {
         .map(drop)
 }
 
-/// What the manifest says of the archive is so, and the program that it names runs where krew puts it.
+/// The krew manifest must match the archive, and the program that it names must run once extracted.
 fn for_krew(party: &Party) -> Result<()> {
     let archive = party.shipped.archive("kubectl-rmq")?;
     let name = archive.file_name().unwrap_or_default().to_string_lossy().into_owned();

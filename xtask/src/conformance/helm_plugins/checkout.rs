@@ -1,4 +1,4 @@
-//! Native installations from source: `cargo install --git URL` and `helm plugin install URL`, as the manual has them.
+//! Native installations from source: `cargo install --git URL` and `helm plugin install URL`, as documented.
 
 use std::collections::BTreeSet;
 use std::os::unix::fs::symlink;
@@ -11,7 +11,7 @@ use super::home::{Answer, Helm, VERSIONS, Version, rust_environment};
 use crate::process;
 use crate::support::build;
 
-/// Without cargo the hook says what to do, and Helm reports the failure.
+/// Without cargo, the install hook must explain how to recover, and Helm must report the failure.
 pub fn says_why(version: Version) -> Result<()> {
     let helm = Helm::new(version, "no-cargo")?;
     let (checkout, path) = (helm.home().join("checkout"), helm.home().join("path"));
@@ -32,7 +32,7 @@ pub fn says_why(version: Version) -> Result<()> {
 /// The pages with installation commands.
 const PAGES: [&str; 3] = ["docs/install.md", "docs/lint.md", "docs/guides/gitops.md"];
 
-/// Runs every such command of the manual outside the checkout, with a local Git URL.
+/// Runs each documented installation command outside the checkout, with a local Git URL.
 pub fn from_git() -> Result<()> {
     let scratch = std::env::temp_dir().join(format!("rmq-from-git-{}", std::process::id()));
     build::emptied(&scratch)?;

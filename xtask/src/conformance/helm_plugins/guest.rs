@@ -1,4 +1,4 @@
-//! The smallest guests of Extism: they show what Helm hands over, and what it makes of an output.
+//! Minimal Extism modules that reveal what Helm passes to a plugin, and how it interprets the output.
 
 use std::fmt::Write as _;
 
@@ -15,7 +15,7 @@ const HEAD: &str = r#"(module
   (func (export "helm_plugin_main") (result i32) (local $start i64) (local $at i64)
 "#;
 
-/// Returns a module that fails with its own input as the reason.
+/// Returns a module that fails with its input as the error message.
 pub fn saying_its_input() -> Result<Vec<u8>> {
     module(
         "    (local.set $start (call $alloc (call $input_length)))

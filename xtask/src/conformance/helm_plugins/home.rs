@@ -1,4 +1,4 @@
-//! A real Helm with a home of its own: no plugin, no cache and no setting of this user.
+//! Runs Helm with an isolated home directory, without the user's plugins, cache or settings.
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -11,19 +11,16 @@ use crate::process;
 use crate::support::build;
 use crate::tools::go::{self, Compiler};
 
-/// Which Helm.
+/// A major version of Helm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Version {
-    /// Helm 3.
     Three,
-    /// Helm 4.
     Four,
 }
 
-/// Both.
 pub const VERSIONS: [Version; 2] = [Version::Three, Version::Four];
 
-/// Helm with its home.
+/// A Helm executable and its isolated home directory.
 pub struct Helm {
     version: Version,
     program: PathBuf,
@@ -31,19 +28,17 @@ pub struct Helm {
     path: Option<PathBuf>,
 }
 
-/// What a call came to.
+/// The exit code and output of a command.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// The exit code.
+    /// `None` if a signal terminated the process.
     pub code: Option<i32>,
-    /// What was printed.
     pub stdout: Vec<u8>,
-    /// What was said.
     pub stderr: String,
 }
 
 impl Helm {
-    /// Returns Helm with a new home of this name.
+    /// Sets up Helm with an empty home directory of this name.
     pub fn new(version: Version, name: &str) -> Result<Self> {
         let module = go::HELM[usize::from(version == Version::Four)];
         let home = folder().join(format!("{version:?}-{name}").to_lowercase());
@@ -51,28 +46,28 @@ impl Helm {
         Ok(Self { version, program: go::installed("helm", module, Compiler::Quick)?, home, path: None })
     }
 
-    /// Returns the same with nothing but this folder on its PATH.
+    /// Restricts the PATH to this directory.
     pub fn with_path(mut self, folder: PathBuf) -> Self {
         self.path = Some(folder);
         self
     }
 
-    /// Returns the folder in which it keeps plugins.
+    /// Returns Helm's plugin directory.
     pub fn plugins(&self) -> PathBuf {
         self.home.join("data/plugins")
     }
 
-    /// Returns true when what a post-renderer adds can be a test of the release.
+    /// Returns whether a post-renderer can add test hooks to a release.
     pub fn takes_tests(&self) -> bool {
         self.version == Version::Four
     }
 
-    /// Returns a folder for whatever belongs to this home.
+    /// Returns the home directory, which tests also use for their own files.
     pub fn home(&self) -> &Path {
         &self.home
     }
 
-    /// Returns the program.
+    /// Returns the path of the Helm executable.
     pub fn program(&self) -> &Path {
         &self.program
     }
@@ -84,14 +79,14 @@ impl Helm {
         Ok(std::env::join_paths(own.chain(std::env::split_paths(&rest)))?)
     }
 
-    /// Returns a call in the project's root, with stdin at its end.
+    /// Returns a Helm command that runs in the project root, with empty stdin.
     pub fn command(&self, args: &[&str]) -> Command {
         let mut command = self.run(&self.program);
         command.args(args);
         command
     }
 
-    /// Returns a call of a program that may call this Helm.
+    /// Returns a command for any program, with this Helm's environment.
     pub fn run(&self, program: &Path) -> Command {
         let mut command = Command::new(program);
         command.env_clear().env("HOME", &self.home).current_dir(process::project_root());
@@ -100,23 +95,23 @@ impl Helm {
             None => command.env("PATH", std::env::var_os("PATH").unwrap_or_default()),
         };
         command.env("HELM_DATA_HOME", self.home.join("data")).env("HELM_CONFIG_HOME", self.home.join("config"));
-        // One for all: what Helm 4 compiles once need not be compiled for every home.
+        // All homes share one cache, so that Helm 4 compiles each WebAssembly module only once.
         command.env("HELM_CACHE_HOME", folder().join("cache")).stdin(Stdio::null());
         command
     }
 
-    /// Calls it.
+    /// Runs Helm with these arguments.
     pub fn call(&self, args: &[&str]) -> Result<Answer> {
         Answer::of(&mut self.command(args))
     }
 
-    /// Calls it with a file as its stdin.
+    /// Runs Helm with a file as stdin.
     pub fn read(&self, args: &[&str], stdin: &Path) -> Result<Answer> {
         let file = File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
         Answer::of(self.command(args).stdin(file))
     }
 
-    /// Installs a plugin from a folder or an archive.
+    /// Installs a plugin from a directory or an archive.
     pub fn install(&self, source: &Path, flags: &[&str]) -> Result<Answer> {
         let source = source.to_str().context("a path that is no text")?;
         self.call(&[&["plugin", "install", source], flags].concat())
@@ -135,13 +130,13 @@ pub fn rust_environment() -> Vec<(OsString, OsString)> {
     defaults.into_iter().chain(std::env::vars_os().filter(|(name, _)| name.to_str().is_some_and(is_for_rust))).collect()
 }
 
-/// Returns the folder in which all homes lie.
+/// Returns the parent of all Helm home directories.
 pub fn folder() -> PathBuf {
     build::target().join("helm-plugins")
 }
 
 impl Answer {
-    /// Runs a command to its end.
+    /// Runs a command and captures its output.
     pub fn of(command: &mut Command) -> Result<Self> {
         let output = command.output().with_context(|| format!("cannot start {command:?}"))?;
         let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
@@ -153,13 +148,13 @@ impl Answer {
         String::from_utf8_lossy(&self.stdout).into_owned()
     }
 
-    /// Returns stdout of a call that did its job.
+    /// Returns stdout, or fails if the exit code is not 0.
     pub fn success(self, what: &str) -> Result<String> {
         ensure!(self.code == Some(0), "{what}: exit code {:?}\n{}{}", self.code, self.text(), self.stderr);
         Ok(self.text())
     }
 
-    /// Fails unless the call failed with this exit code and these words on stderr.
+    /// Fails unless the command exited with `code` and its stderr contains `message`.
     pub fn failure(&self, code: i32, words: &str, what: &str) -> Result<()> {
         let is_right = self.code == Some(code) && self.stderr.contains(words);
         ensure!(is_right, "{what}: expected exit code {code} and {words:?}, found {:?}\n{}", self.code, self.stderr);

@@ -13,7 +13,7 @@ use crate::process;
 use crate::support::build;
 use crate::tools::kubernetes;
 
-/// A home directory whose name a shell must quote, with both Helms.
+/// A user with both Helm versions, and a home directory whose name needs shell quoting.
 struct User {
     three: Helm,
     four: Helm,
@@ -48,7 +48,7 @@ impl User {
         self.home.join(".cargo/bin")
     }
 
-    /// Runs a line in the checkout, with one of the Helms on the PATH.
+    /// Runs a shell command in the checkout, with the given Helm on the PATH.
     fn shell(&self, helm: &Helm, line: &str) -> Result<Answer> {
         let mut shell = helm.run(Path::new("bash"));
         shell.envs(rust_environment()).env("CARGO_INSTALL_ROOT", self.home.join(".cargo")).env("HOME", &self.home);

@@ -1,4 +1,4 @@
-//! What Helm cannot do, and why there are three packages and not one.
+//! Confirms the limitations of Helm that make three separate plugin packages necessary.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use super::home::{Helm, Version};
 use super::{Party, guest, native};
 
-/// Post-renderers in WebAssembly that would work if Helm read what they put out, and what it says of each.
+/// Plausible outputs of a WebAssembly post-renderer, each with Helm's exit code and error message.
 const OUTPUTS: [(&str, i32, &str); 4] = [
     (r#"{"manifests":{}}"#, 1, "produced empty output"),
     (r#"{"manifests":{"buf":"a2luZDogQQo="}}"#, 1, "produced empty output"),
@@ -15,13 +15,13 @@ const OUTPUTS: [(&str, i32, &str); 4] = [
     ("{}", 2, "nil pointer dereference"),
 ];
 
-/// Checks all of it; a failure may be good news.
+/// A failure can mean that Helm has lifted a limitation.
 pub fn check(party: &Party) -> Result<()> {
     post_renderer_in_wasm()?;
     new_form_in_helm_3(party)
 }
 
-/// Helm 4 hands nothing to a post-renderer in WebAssembly, and reads nothing that it puts out.
+/// Helm 4 passes no manifests to a WebAssembly post-renderer, and cannot read any from its output.
 fn post_renderer_in_wasm() -> Result<()> {
     let helm = Helm::new(Version::Four, "wasm-post-renderer")?;
     let folder = helm.home().join("wasm-post-renderer");
@@ -41,7 +41,7 @@ fn post_renderer_in_wasm() -> Result<()> {
     Ok(())
 }
 
-/// A plugin in the new form takes every other plugin of Helm 3 away, even when its installation fails.
+/// A plugin in the Helm 4 format disables all plugins of Helm 3, even if its installation fails.
 fn new_form_in_helm_3(party: &Party) -> Result<()> {
     let helm = Helm::new(Version::Three, "new-form")?;
     native::neighbour(&helm)?;

@@ -1,7 +1,7 @@
-//! The packages, installed into real Helm 3 and Helm 4 and called as their users call them.
+//! Installs the plugin packages into Helm 3 and Helm 4, and runs them as users do.
 //!
-//! Every home stays in target/helm-plugins, so that a call can be repeated. What Helm cannot do is asked for as well:
-//! when it can, a step fails here and the packages can become better.
+//! Each Helm home is kept in target/helm-plugins for debugging. Helm's known limitations are tested too, so that this
+//! step fails when Helm lifts one and the packages can be improved.
 
 mod archives;
 pub mod checkout;
@@ -27,25 +27,25 @@ use crate::support::build::{self, Profile};
 use crate::support::system::System;
 use home::{Answer, VERSIONS};
 
-/// Where the packages would be published.
+/// A placeholder for the download URL of the packages.
 const URL: &str = "https://packages.example/rmq";
 
-/// The packages that tests use render one in this many examples. The shipped ones render all.
+/// Development builds render every n-th example. Release builds render all of them.
 const SAMPLE: usize = 5;
 
-/// Asks both Helms about packages of the programs that tests use.
+/// Checks packages of development builds.
 pub fn run() -> Result<()> {
     check(Profile::Dev)
 }
 
-/// Asks both Helms about what is shipped.
+/// Checks the release packages.
 pub fn run_shipped() -> Result<()> {
     check(Profile::Dist)
 }
 
 fn check(profile: Profile) -> Result<()> {
     let shipped = make(profile)?;
-    // Helm hands every example over in the same way, and the step `wasm` compares all of them.
+    // Helm passes every example the same way, and the step `wasm` compares all of them.
     let examples = examples()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { SAMPLE }).collect();
     let party = Party { shipped, rmq: build::native("rmq", profile)?, examples };
     if profile == Profile::Dist {
@@ -67,14 +67,14 @@ fn check(profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// Makes the packages for this machine, as if they were published.
+/// Builds the packages for this machine, with checksums and a krew manifest.
 fn make(profile: Profile) -> Result<Shipped> {
     let shipped = dist::make(profile, &[System::here()?], None)?;
     dist::release::finish(&shipped.folder, Some(URL), None)?;
     Ok(shipped)
 }
 
-/// What is compared: the packages, the program by itself, and values for it.
+/// The packages under test, the native `rmq` to compare them with, and the example values files.
 struct Party {
     shipped: Shipped,
     rmq: PathBuf,
@@ -82,7 +82,7 @@ struct Party {
 }
 
 impl Party {
-    /// Returns what the program answers by itself.
+    /// Runs the native `rmq` without Helm.
     fn rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<Answer> {
         let mut command = Command::new(&self.rmq);
         command.args(args).env_clear().current_dir(process::project_root()).stdin(Stdio::null());
@@ -93,7 +93,7 @@ impl Party {
     }
 }
 
-/// Returns the examples by their paths from the project's root.
+/// Returns the paths of the examples, relative to the project root.
 fn examples() -> Result<Vec<PathBuf>> {
     let entries = std::fs::read_dir(process::project_root().join("examples"))?;
     let mut paths =
@@ -104,7 +104,7 @@ fn examples() -> Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// Makes everything a second time.
+/// Builds the packages again, and fails if any checksum changes.
 fn same_again(party: &Party, profile: Profile) -> Result<()> {
     let sums = || std::fs::read_to_string(party.shipped.folder.join(dist::CHECKSUMS));
     let first = sums()?;

@@ -1,4 +1,4 @@
-//! `helm rmq`: the program itself, as the plugin that loads in both Helms.
+//! `helm rmq`: the native program, as a plugin for both Helm versions.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use super::Party;
 use super::home::{Answer, Helm, Version};
 
-/// A plugin of somebody else, in the form that both Helms read.
+/// An unrelated plugin, in the format that both Helm versions read.
 const NEIGHBOUR: &str = "\
 name: neighbour
 version: 1.0.0
@@ -18,10 +18,10 @@ platformCommand:
 - {os: darwin, command: echo, args: [good morning]}
 ";
 
-/// What Helm adds when a plugin fails.
+/// The line that Helm appends to stderr when a plugin fails.
 const WORDS_OF_HELM: &str = "Error: plugin \"rmq\" exited with error\n";
 
-/// The namespace that Helm hands over when `-n` names none.
+/// Its context sets the namespace that Helm passes to plugins if `-n` is absent.
 const KUBECONFIG: &str = "\
 apiVersion: v1
 kind: Config
@@ -31,7 +31,7 @@ clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]
 users: [{name: u, user: {}}]
 ";
 
-/// Checks the package in one of the Helms.
+/// Checks the package with one Helm version.
 pub fn check(party: &Party, version: Version) -> Result<()> {
     let helm = Helm::new(version, "rmq")?;
     neighbour(&helm)?;
@@ -47,7 +47,7 @@ pub fn check(party: &Party, version: Version) -> Result<()> {
     Ok(())
 }
 
-/// Puts a plugin of somebody else beside ours and calls it.
+/// Installs and runs the unrelated plugin.
 pub fn neighbour(helm: &Helm) -> Result<()> {
     let folder = helm.plugins().join("neighbour");
     std::fs::create_dir_all(&folder)?;
@@ -55,7 +55,7 @@ pub fn neighbour(helm: &Helm) -> Result<()> {
     helm.call(&["neighbour"])?.success("a plugin of somebody else").map(drop)
 }
 
-/// Everything that the program says is said through Helm: manifests, findings, exit codes.
+/// Manifests, findings and exit codes must be the same through Helm as without it.
 fn same_answers(party: &Party, helm: &Helm) -> Result<()> {
     for example in &party.examples {
         let file = example.to_str().context("a path that is no text")?;
@@ -85,7 +85,7 @@ fn same(party: &Party, helm: &Helm, args: &[&str], stdin: Option<&Path>, code: i
     Ok(())
 }
 
-/// Says where two answers differ.
+/// Describes the first difference between two results.
 pub fn difference(want: &Answer, found: &Answer) -> String {
     if want.code != found.code {
         return format!("exit code {:?} instead of {:?}\n{}", found.code, want.code, found.stderr);
@@ -96,7 +96,7 @@ pub fn difference(want: &Answer, found: &Answer) -> String {
     format!("stderr is\n{}\ninstead of\n{}", found.stderr, want.stderr)
 }
 
-/// `-n` is taken by Helm, and its namespace is taken by us.
+/// Helm consumes `-n` itself. The plugin must use the namespace that Helm passes to it.
 fn namespaces(party: &Party, helm: &Helm) -> Result<()> {
     let kubeconfig = helm.home().join("kubeconfig");
     std::fs::write(&kubeconfig, KUBECONFIG)?;

@@ -1,4 +1,4 @@
-//! The lines of docs/helm-plugins.md, run as somebody would type them beside the archives.
+//! Runs the commands in docs/helm-plugins.md verbatim, in a directory with the archives.
 
 use std::os::unix::fs::symlink;
 use std::path::Path;
@@ -10,10 +10,10 @@ use super::{Party, archives::PLUGINS};
 use crate::{dist, process};
 
 const PAGE: &str = "docs/helm-plugins.md";
-/// The system in the names of the page.
+/// The platform in the documented archive names.
 const SYSTEM: &str = "linux-amd64";
 
-/// Runs the blocks of each section with the Helm that its heading names.
+/// Runs the code blocks of each section with the Helm version in its heading.
 pub fn check(party: &Party) -> Result<()> {
     let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
     names_are_of_this_version(&page)?;
@@ -31,7 +31,7 @@ pub fn check(party: &Party) -> Result<()> {
     Ok(())
 }
 
-/// Every archive that the page names is one that is made.
+/// Every archive that the page names must be one that this version builds.
 fn names_are_of_this_version(page: &str) -> Result<()> {
     let is_end = |character: char| character.is_whitespace() || character == '/' || character == '`';
     for name in page.split(is_end).filter(|word| word.contains(".tgz")) {
@@ -44,7 +44,7 @@ fn names_are_of_this_version(page: &str) -> Result<()> {
     Ok(())
 }
 
-/// Puts what the lines need into one folder: `helm`, the archives under the names of the page, values and a chart.
+/// Creates a directory with `helm`, the archives under their documented names, values and a chart.
 fn prepare(party: &Party, helm: &Helm) -> Result<()> {
     let folder = helm.home().join("page");
     std::fs::create_dir_all(folder.join("bin"))?;
@@ -62,7 +62,7 @@ fn prepare(party: &Party, helm: &Helm) -> Result<()> {
     Ok(())
 }
 
-/// Runs a block; each of its lines must succeed, and what it prints must hold the cluster.
+/// Runs a code block. Each command must succeed, and the output must contain the cluster.
 fn run(party: &Party, helm: &Helm, block: &str) -> Result<()> {
     let folder = helm.home().join("page");
     let mut shell = helm.run(Path::new("sh"));

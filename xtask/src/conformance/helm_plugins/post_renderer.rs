@@ -1,4 +1,4 @@
-//! `--post-renderer`: in Helm 4 the name of our plugin, in Helm 3 the path of the program in it.
+//! `--post-renderer`, which takes the plugin's name in Helm 4 and the path of its executable in Helm 3.
 
 use std::collections::BTreeSet;
 
@@ -7,10 +7,9 @@ use anyhow::{Context, Result, ensure};
 use super::Party;
 use super::home::{Answer, Helm, Version};
 
-/// A chart with a cluster, an object that is none of our business, and a hook.
+/// The Helm arguments that render a chart with a cluster, an unrelated object and a hook.
 pub const CHART: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
 
-/// Checks the package.
 pub fn check(party: &Party) -> Result<()> {
     let package = party.shipped.package("rmq-post-renderer");
     let four = Helm::new(Version::Four, "post-renderer")?;
@@ -19,7 +18,7 @@ pub fn check(party: &Party) -> Result<()> {
     four.install(&package, &[])?.success("install rmq-post-renderer")?;
     four.call(&["rmq-post-renderer"])?.failure(1, "unknown command", "a post-renderer is no command")?;
     expands(party, &four, &flags)?;
-    // Helm 4 keeps to itself what a post-renderer says.
+    // Helm 4 discards a post-renderer's stderr.
     fails(&four, &flags, |said| !said.contains("RMQ404") && said.contains("exited with error"))?;
 
     let three = Helm::new(Version::Three, "post-renderer")?;
@@ -29,7 +28,7 @@ pub fn check(party: &Party) -> Result<()> {
     fails(&three, &flags, |said| said.contains("RMQ404"))
 }
 
-/// The cluster becomes its objects, and everything else stays.
+/// The `RocketMQCluster` must be replaced by its objects, and all other objects must be preserved.
 fn expands(party: &Party, helm: &Helm, flags: &[&str]) -> Result<()> {
     let plain = helm.call(&CHART)?.success("helm template")?;
     ensure!(objects(&plain).contains("RocketMQCluster/mq"), "the chart holds no cluster:\n{plain}");
@@ -60,7 +59,7 @@ fn objects(manifests: &str) -> BTreeSet<String> {
     documents.filter_map(|text| Some(format!("{}/{}", line(text, "kind: ")?, line(text, "  name: ")?))).collect()
 }
 
-/// With an error in the values Helm fails, and the report says why.
+/// With invalid values, Helm must fail and the report file must give the reason.
 fn fails(helm: &Helm, flags: &[&str], is_right: fn(&str) -> bool) -> Result<()> {
     let report = helm.home().join("report.txt");
     let mut command = helm.command(&[&CHART[..], flags, &["--set", "broker.replicas=1"]].concat());

@@ -1,4 +1,4 @@
-//! A release that is signed with a key of its own: Helm 4 and gpg find it right, and find one byte that differs.
+//! Signs a release with a temporary key. Helm 4 and gpg must verify it, and Helm must reject a modified archive.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,7 +10,7 @@ use super::{Party, URL, archives::PLUGINS};
 use crate::support::build;
 use crate::{dist, process};
 
-/// The home of gpg, whose sockets need a short path; its agent ends with it.
+/// A temporary `GNUPGHOME`, with a short path because of its sockets. Dropping it stops gpg-agent.
 struct Gpg(PathBuf);
 
 impl Gpg {
@@ -35,7 +35,7 @@ impl Drop for Gpg {
     }
 }
 
-/// Signs copies of the archives as the workflow of a release does, and checks them as docs/releases.md says.
+/// Signs copies of the archives as the release workflow does, and verifies them as docs/releases.md describes.
 pub fn check(party: &Party) -> Result<()> {
     let helm = Helm::new(Version::Four, "signed")?;
     let release = folder().join("signed-release");

@@ -1,4 +1,4 @@
-//! `helm rmq-wasm`: the module in the sandbox of Helm 4, beside both other plugins.
+//! `helm rmq-wasm`: the WebAssembly plugin in Helm 4's sandbox, installed alongside the other two plugins.
 
 use std::path::Path;
 
@@ -8,10 +8,9 @@ use super::home::{Answer, Helm, Version};
 use super::post_renderer::CHART;
 use super::{Party, native};
 
-/// The line of Helm for a failure; the reason stands above it.
+/// The line that Helm prints after the plugin's own error output.
 const SUMMARY: &str = "Error: plugin error: rmq ends with exit code 2; the reason stands above\n";
 
-/// Checks the package.
 pub fn check(party: &Party) -> Result<()> {
     let helm = Helm::new(Version::Four, "all")?;
     helm.call(&["rmq-wasm", "render"])?.failure(1, "unknown command \"rmq-wasm\"", "before the plugin is there")?;
@@ -39,7 +38,7 @@ pub fn check(party: &Party) -> Result<()> {
     words_of_the_plugin(&helm)
 }
 
-/// Returns an error unless Helm lists the three plugins as what they are.
+/// Fails unless `helm plugin list` shows all three plugins with the right version, type and API version.
 pub fn three_are_listed(helm: &Helm) -> Result<()> {
     let list = helm.call(&["plugin", "list"])?.success("plugin list")?;
     let rows: Vec<Vec<&str>> = list.lines().map(|line| line.split_whitespace().take(4).collect()).collect();
@@ -54,7 +53,7 @@ pub fn three_are_listed(helm: &Helm) -> Result<()> {
     Ok(())
 }
 
-/// The same call with the same stdin comes to the same, natively and in the sandbox.
+/// The same arguments and stdin must give the same result natively and in the sandbox.
 fn same(party: &Party, helm: &Helm, args: &[&str], stdin: &Path) -> Result<()> {
     let want = party.rmq(args, Some(stdin))?;
     let found = helm.read(&[&["rmq-wasm"], args].concat(), stdin)?;
@@ -72,7 +71,7 @@ fn namespaces(party: &Party, helm: &Helm) -> Result<()> {
     Ok(())
 }
 
-/// A failure is one line of Helm's, and before it all that the program says.
+/// On failure, stderr must be the native program's output followed by one line from Helm.
 fn failures(party: &Party, helm: &Helm) -> Result<()> {
     for args in [
         &["render", "--set", "broker.replicas=1"][..],

@@ -1,4 +1,4 @@
-//! What the programs answer, and whether it is what the table says.
+//! Parses the output of Helm and `rmq`, and compares it with the expected result.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -9,19 +9,19 @@ use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{self, Duplicates, Node, parse};
 use serde_json::{Map, Value};
 
-/// What the table says.
+/// The result that cases.yaml expects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
     Values(Value),
-    /// It fails; `rmq` with this code, if there is one, and no other.
+    /// The program fails. If a code is given, it must be the only error code that `rmq` reports.
     Refused(Option<String>),
 }
 
-/// What a program made of a call.
+/// The result that a program produced.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     Values(Value),
-    /// It failed with these codes, and so many words.
+    /// The program failed, with these error codes and this start of its stderr.
     Refused {
         codes: Vec<String>,
         words: String,
@@ -38,7 +38,7 @@ impl fmt::Display for Answer {
 }
 
 impl Expected {
-    /// Leaves out what `rmq` has no word for.
+    /// Removes nulls and empty mappings, which `rmq` does not distinguish from absent fields.
     pub fn without_nothing(self) -> Self {
         match self {
             Self::Values(values) => Self::Values(without_nothing(values)),
@@ -46,7 +46,7 @@ impl Expected {
         }
     }
 
-    /// Says how an answer differs.
+    /// Describes the mismatch, or returns `None` if the result is as expected.
     pub fn difference(&self, answer: &Answer) -> Option<String> {
         let is_same = match (self, answer) {
             (Self::Values(want), Answer::Values(values)) => want == values,
@@ -63,7 +63,7 @@ impl Expected {
     }
 }
 
-/// Reads what our chart prints.
+/// Parses the merged values that the test chart prints.
 pub fn of_helm(output: &Output) -> Result<Answer> {
     if !output.status.success() {
         return Ok(refused(output, Vec::new()));
@@ -73,7 +73,7 @@ pub fn of_helm(output: &Output) -> Result<Answer> {
     Ok(Answer::Values(serde_json::from_str(merged.with_context(|| format!("the chart printed {printed}"))?)?))
 }
 
-/// Reads what `--show-values` prints, without the defaults.
+/// Parses the output of `--show-values`, omitting defaults.
 pub fn of_rmq(output: &Output) -> Result<Answer> {
     if !output.status.success() {
         ensure!(output.status.code() == Some(2) && output.stdout.is_empty(), "{output:?}");
@@ -93,7 +93,7 @@ fn refused(output: &Output, codes: Vec<String>) -> Answer {
     Answer::Refused { codes, words: words.lines().take(3).collect::<Vec<_>>().join(" / ") }
 }
 
-/// Returns the codes of the errors among the findings, each once; `usage` when the call itself was not understood.
+/// Returns the distinct codes of the error findings, or `usage` if there are none because the arguments were invalid.
 fn codes(stderr: &[u8]) -> Vec<String> {
     let findings = String::from_utf8_lossy(stderr);
     let findings = findings.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
@@ -102,7 +102,7 @@ fn codes(stderr: &[u8]) -> Vec<String> {
     if codes.is_empty() { vec!["usage".to_owned()] } else { codes.into_iter().collect() }
 }
 
-/// Returns what somebody gave: everything but the lines that end with `# default`.
+/// Returns the values that the user set: all except those on lines that end with `# default`.
 fn given(node: &Node, shown: &str) -> Result<Option<Value>> {
     match &node.value {
         yaml::Value::Mapping(mapping) if !mapping.is_empty() => {
@@ -126,7 +126,7 @@ fn given(node: &Node, shown: &str) -> Result<Option<Value>> {
     }
 }
 
-/// Leaves out nulls and empty mappings, in mappings only: an item of a list counts by its place.
+/// Removes nulls and empty mappings from mappings. List items stay, because their index matters.
 fn without_nothing(value: Value) -> Value {
     match value {
         Value::Object(object) => {

@@ -1,4 +1,4 @@
-//! The table of cases.
+//! Reads the test cases in tests/tools/helm/cases.yaml.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::answer::Expected;
 use crate::process;
 
-/// Who is asked.
+/// A program under comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Party {
     Helm3,
@@ -31,7 +31,7 @@ impl Party {
     }
 }
 
-/// One row; the head of the file says what each field means.
+/// One test case. The header of cases.yaml documents the fields.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Case {
@@ -51,7 +51,7 @@ pub struct Case {
     pub planted: bool,
 }
 
-/// What Helm 4 makes of it.
+/// The result in Helm 4, where it differs from Helm 3.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Differing {
@@ -60,7 +60,7 @@ struct Differing {
     refused: bool,
 }
 
-/// What `rmq` makes of it, and why.
+/// The result in `rmq`, where it deliberately differs from Helm, and the reason.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Deviation {
@@ -69,7 +69,7 @@ pub struct Deviation {
     because: String,
 }
 
-/// Reads the table and refuses rows that say nothing, say two things, or stand twice.
+/// Reads the cases. Fails on duplicate names, and on missing or contradictory expectations.
 pub fn read() -> Result<Vec<Case>> {
     let path = process::project_root().join("tests/tools/helm/cases.yaml");
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
@@ -89,14 +89,14 @@ pub fn read() -> Result<Vec<Case>> {
 }
 
 impl Case {
-    /// Returns what the table says about one of them.
+    /// Returns the expected result for one program.
     pub fn expected(&self, party: Party) -> Result<Expected> {
         let usual = || expected(self.values.as_ref(), self.refused);
         match (party, &self.helm4, &self.rmq) {
             (Party::Helm3, ..) | (Party::Helm4, None, _) => usual(),
             (Party::Helm4, Some(differing), _) => expected(differing.values.as_ref(), differing.refused),
             (Party::Rmq, _, Some(deviation)) => deviation.expected(),
-            // The newer Helm is the one that rmq follows.
+            // Where the Helm versions differ, rmq follows Helm 4.
             (Party::Rmq, Some(differing), None) => {
                 expected(differing.values.as_ref(), differing.refused).map(Expected::without_nothing)
             }

@@ -1,7 +1,7 @@
-//! How values merge: real Helm and `rmq` get the same words, and a table says what each must make of them.
+//! Checks that `rmq` merges values as Helm does, by giving both the same arguments.
 //!
-//! tests/tools/helm/cases.yaml is the table, with expectations written by hand. Each case leaves its folder in
-//! target/helm-values, so that a call can be repeated.
+//! tests/tools/helm/cases.yaml has the cases, with hand-written expectations. Each case's directory is kept in
+//! target/helm-values for debugging.
 
 mod answer;
 mod case;
@@ -17,17 +17,16 @@ use crate::tools::go::{self, Compiler};
 use answer::Answer;
 use case::{Case, Party};
 
-/// How many cases the table promises.
 const LEAST: usize = 60;
 
-/// The three programs.
+/// Helm 3 and 4, `rmq`, and the chart that prints its merged values.
 struct Programs {
     helm: [PathBuf; 2],
     rmq: PathBuf,
     chart: PathBuf,
 }
 
-/// Asks all programs about every case; fails when one answers otherwise, or when a planted fault is not seen.
+/// Runs every case with every program. Fails on an unexpected result, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
     let programs = Programs::build()?;
     let cases = case::read()?;
@@ -48,7 +47,7 @@ pub fn run() -> Result<()> {
     Ok(())
 }
 
-/// Judges the cases, as many at a time as there are cores.
+/// Checks the cases in parallel, and returns the failures.
 fn judge_all(programs: &Programs, cases: &[Case], folder: &Path) -> Result<Vec<String>> {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let judged = |(number, case): (usize, &Case)| {
@@ -67,7 +66,7 @@ fn judge_all(programs: &Programs, cases: &[Case], folder: &Path) -> Result<Vec<S
     Ok(lines.concat().concat())
 }
 
-/// Returns what is wrong with a case: nothing, if it holds; of a planted fault, whoever does not show it.
+/// Returns the failures of a case. For an injected fault, a failure is a program whose result does not reveal it.
 fn judge(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<String>> {
     std::fs::create_dir_all(home)?;
     for (name, text) in &case.files {
@@ -115,7 +114,7 @@ impl Programs {
     }
 }
 
-/// Runs a program beside the files of a case, with nothing of this user's settings.
+/// Runs a command in the case's directory, isolated from the user's settings.
 fn finished(command: &mut Command, case: &Case, home: &Path) -> Result<Output> {
     let stdin = home.join(".stdin");
     std::fs::write(&stdin, &case.stdin)?;

@@ -1,39 +1,36 @@
-//! One call: of `render`, in the words of the command line and of the web module, or of `post-render`.
+//! A test case: a `render` or `post-render` invocation, as command-line arguments and as a request to the web module.
 
 use std::path::Path;
 
 use serde::Serialize;
 use serde_json::{Value, json};
 
-/// What a case must come to.
+/// The expected outcome of a case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expect {
     /// Exit code 0 and manifests.
     Renders,
-    /// Exit code 2, nothing on stdout, findings.
+    /// Exit code 2, findings on stderr, and empty stdout.
     Fails,
 }
 
-/// A values text with the name under which it is given; the text of stdin is called `<stdin>`.
+/// An input file. Standard input has the name [`STDIN`].
 #[derive(Clone, Debug, Serialize)]
 pub struct File {
-    /// The name.
     pub name: String,
-    /// The text.
     pub text: String,
 }
 
-/// The name of the text that comes by stdin.
+/// The file name that represents standard input.
 pub const STDIN: &str = "<stdin>";
 
-/// One call.
+/// One invocation of `rmq`.
 #[derive(Clone, Debug)]
 pub struct Case {
-    /// The name of its folder.
+    /// A unique name, also used for the case's directory.
     pub id: String,
-    /// What it must come to.
     pub expect: Expect,
-    /// The values texts, in the order of `-f`.
+    /// The input files, in the order of `-f`.
     pub files: Vec<File>,
     /// `--set`.
     pub set: Vec<String>,
@@ -41,18 +38,18 @@ pub struct Case {
     pub set_string: Vec<String>,
     /// `--set-json`.
     pub set_json: Vec<String>,
-    /// NAME.
+    /// The release name.
     pub name: Option<String>,
     /// `-n`.
     pub namespace: Option<String>,
     /// `-o`: yaml, json or name.
     pub format: &'static str,
-    /// The words of a call of `post-render`; none for `render`.
+    /// The arguments for a `post-render` case. Empty for `render`.
     pub post_render: &'static [&'static str],
 }
 
 impl Case {
-    /// Returns a case of one text and nothing else.
+    /// Returns a case that renders one values file without flags.
     pub fn of_text(id: String, text: String) -> Self {
         let files = vec![File { name: "values.yaml".into(), text }];
         let (set, set_string, set_json) = (Vec::new(), Vec::new(), Vec::new());
@@ -70,7 +67,7 @@ impl Case {
         }
     }
 
-    /// Returns a case of manifests that come by stdin, with the words that they are changed by.
+    /// Returns a case that runs `rmq` with these arguments and the manifests on stdin.
     pub fn of_stream(id: String, text: String, words: &'static [&'static str]) -> Self {
         let files = vec![File { name: STDIN.into(), text }];
         Self { files, post_render: words, ..Self::of_text(id, String::new()) }
@@ -108,7 +105,7 @@ impl Case {
         json!({"cluster": cluster, "format": self.format})
     }
 
-    /// Writes the files of the case into its folder; that of stdin is there in any case.
+    /// Writes the case's files to a directory. The file for stdin is always created, even if empty.
     pub fn write(&self, folder: &Path) -> std::io::Result<()> {
         std::fs::create_dir_all(folder)?;
         std::fs::write(folder.join(STDIN), "")?;

@@ -1,8 +1,7 @@
-//! The same bytes everywhere: the native program, the launcher, the program for WASI and the web module are given the
-//! same cases.
+//! Checks that the native program, the launcher, the WASI program and the web module print identical bytes.
 //!
-//! The native program and the launcher run here, one process a case; tests/parity/run.mjs runs the others, all cases in
-//! one node process. Everything stays in target/parity, so that a difference can be looked at.
+//! The native program and the launcher run as one process per case. tests/parity/run.mjs runs the other two, with all
+//! cases in one Node.js process. All inputs and outputs are kept in target/parity for debugging.
 
 mod case;
 mod generate;
@@ -21,7 +20,7 @@ use crate::{launcher, process};
 use case::{Case, Expect, STDIN};
 use outputs::{Output, Outputs};
 
-/// The seed of an ordinary run; `RMQ_PARITY_SEED` sets another.
+/// The default seed. `RMQ_PARITY_SEED` overrides it.
 const SEED: u64 = 20_261_122;
 
 /// Compares the modules for WASI and for browsers with the native program.
@@ -34,12 +33,12 @@ pub fn launcher() -> Result<()> {
     compare(Profile::Dev, &[Edge::Launcher])
 }
 
-/// Compares all builds that are shipped.
+/// Compares the release builds of all front ends with the native program.
 pub fn shipped() -> Result<()> {
     compare(Profile::Dist, &[Edge::Launcher, Edge::Wasi, Edge::Web])
 }
 
-/// A build that must print what the native program prints.
+/// A build that must print the same output as the native program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Edge {
     Launcher,
@@ -48,7 +47,7 @@ enum Edge {
 }
 
 impl Edge {
-    /// Returns its name for tests/parity/run.mjs and for folders.
+    /// Returns the name that tests/parity/run.mjs and the output directories use.
     fn name(self) -> &'static str {
         match self {
             Self::Launcher => "launcher",
@@ -76,7 +75,7 @@ fn compare(profile: Profile, edges: &[Edge]) -> Result<()> {
     let builds = edges.iter().map(|edge| Ok((*edge, edge.build(profile)?))).collect::<Result<Vec<_>>>()?;
     let folder = build::target().join("parity").join(profile.name());
     let streams = Run { folder: folder.join("streams"), cases: streams::cases()? };
-    // The web module has no such function.
+    // The web module does not export `post-render`.
     let with_streams: Vec<_> = builds.iter().filter(|(edge, _)| *edge != Edge::Web).cloned().collect();
     process::step("streams of others", || streams.compare(&native, &with_streams))?;
     let seed = seed()?;
@@ -121,14 +120,14 @@ fn example(path: &Path) -> Result<Case> {
     Ok(Case::of_text(format!("example-{name}"), text))
 }
 
-/// The cases with the folder in which everything about them lies.
+/// A set of cases, and the directory for their inputs and outputs.
 struct Run {
     folder: PathBuf,
     cases: Vec<Case>,
 }
 
 impl Run {
-    /// Gives every case to the native program and to these builds; fails where one answers otherwise.
+    /// Runs every case with the native program and with these builds, and fails on any difference.
     fn compare(&self, native: &Path, builds: &[(Edge, PathBuf)]) -> Result<()> {
         self.prepare()?;
         let want = self.processes("native", native)?;
@@ -149,7 +148,7 @@ impl Run {
         }
     }
 
-    /// Writes the files of every case and the list for node.
+    /// Writes the files of every case, and cases.json for the Node.js runner.
     fn prepare(&self) -> Result<()> {
         if self.folder.is_dir() {
             std::fs::remove_dir_all(&self.folder)?;
@@ -193,9 +192,9 @@ impl Run {
         std::fs::create_dir_all(&folder)?;
         let script = process::project_root().join("tests/parity/run.mjs");
         let mut node = Command::new("node");
-        // Node.js 20 has two faults here. Calls of WASI on V8's fast path can start a garbage collection that misses the
-        // stack, and it crashes (https://github.com/nodejs/node/issues/46777). With threads of its own for compiling, it
-        // can wait for ever when it ends.
+        // These flags avoid two bugs in Node.js 20. WASI calls on V8's fast path can trigger a garbage collection that
+        // misses the stack and crashes (https://github.com/nodejs/node/issues/46777). With background compiler threads,
+        // the process can hang on exit.
         node.args(["--no-turbo-fast-api-calls", "--single-threaded", "--no-warnings"])
             .arg(script)
             .arg(edge)
@@ -206,7 +205,7 @@ impl Run {
         outputs::read(&folder, &self.cases)
     }
 
-    /// Fails when a case did not come to what it must come to, whatever the builds agree on.
+    /// Fails if a case has an unexpected outcome, even if all builds agree on it.
     fn check_expectations(&self, outputs: &Outputs) -> Result<()> {
         let wrong: Vec<String> = self.cases.iter().filter_map(|case| wrong(case, outputs.get(&case.id))).collect();
         report(&wrong, "cases do not come to what they must come to")
@@ -232,7 +231,7 @@ fn wrong(case: &Case, output: Option<&Output>) -> Option<String> {
     (!is_right).then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expect, said()))
 }
 
-/// Prints the first lines of a list that should be empty, and fails when it is not.
+/// Prints the first 20 failures, and fails if there are any.
 fn report(lines: &[String], what: &str) -> Result<()> {
     for line in lines.iter().take(20) {
         eprintln!("    {line}");

@@ -1,4 +1,4 @@
-//! What a build made of the cases, and where two builds differ.
+//! The outputs of a build, and their comparison with those of another build.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 
 use super::case::Case;
 
-/// What came of one case, byte for byte.
+/// The raw output of one case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Output {
     /// The manifests.
@@ -24,10 +24,10 @@ impl Output {
     }
 }
 
-/// What a build made of every case, by the case's id.
+/// The outputs of one build, by case id.
 pub type Outputs = BTreeMap<String, Output>;
 
-/// Reads what a build left in its folder: `ID.stdout`, `ID.stderr` and `ID.code`.
+/// Reads `ID.stdout`, `ID.stderr` and `ID.code` for each case from a directory.
 pub fn read(folder: &Path, cases: &[Case]) -> Result<Outputs> {
     cases.iter().map(|case| Ok((case.id.clone(), read_one(folder, &case.id)?))).collect()
 }
@@ -40,7 +40,7 @@ fn read_one(folder: &Path, id: &str) -> Result<Output> {
     Ok(Output { stdout: file("stdout")?, stderr: file("stderr")?, code: file("code")? })
 }
 
-/// Says in one line each how the cases of `got` differ from those of `want`; a case that only one of them has differs.
+/// Returns one line per difference. A case that is missing on either side counts as a difference.
 pub fn differences(want: &Outputs, got: &Outputs) -> Vec<String> {
     let lacking = got.keys().filter(|id| !want.contains_key(*id)).map(|id| format!("{id}: unknown case"));
     let different = want.iter().flat_map(|(id, want)| match got.get(id) {
@@ -66,7 +66,7 @@ fn place(want: &[u8], got: &[u8]) -> String {
     format!("byte {equal}, wanted {:?}, got {:?}", shown(want), shown(got))
 }
 
-/// Plants one difference in a copy for each part of an output; fails unless exactly that one is seen.
+/// Tests the comparison: alters stdout, stderr and the exit code in turn, and expects exactly one difference each time.
 pub fn prove_that_differences_are_seen(outputs: &Outputs) -> Result<()> {
     let (id, output) = outputs.iter().max_by_key(|(_, output)| output.stdout.len()).context("there are no outputs")?;
     for part in 0..3 {
@@ -78,7 +78,7 @@ pub fn prove_that_differences_are_seen(outputs: &Outputs) -> Result<()> {
     Ok(())
 }
 
-/// Changes one bit in the middle, or adds a byte to nothing.
+/// Flips one bit in the middle, or appends a byte if the output is empty.
 fn alter(bytes: &mut Vec<u8>) {
     let middle = bytes.len() / 2;
     match bytes.get_mut(middle) {

@@ -1,15 +1,15 @@
-//! `post-render` on manifests of others, as they are and hardened.
+//! Cases that run `post-render` on third-party manifests, with and without `--harden`.
 
 use anyhow::{Context, Result, ensure};
 
 use super::case::Case;
 use crate::process;
 
-/// The ways in which every stream is changed, by what the case is called.
+/// The suffix of the case id and the arguments, for each way in which an input is processed.
 const WAYS: [(&str, &[&str]); 2] =
     [("plain", &["post-render"]), ("hardened", &["post-render", "--harden", "-n", "prod"])];
 
-/// In the folder `NAME.yaml` is a stream; files with two endings are what tests expect of one.
+/// Inputs are named `NAME.yaml`. Files with two extensions are golden outputs, and are skipped.
 pub fn cases() -> Result<Vec<Case>> {
     let folder = process::project_root().join("tests/data/streams");
     let mut cases = Vec::new();

@@ -1,4 +1,4 @@
-//! What CoreDNS' parser reads in a merged Corefile.
+//! Merges a cluster's entries into Corefiles, and checks the results with the CoreDNS parser.
 
 use std::path::Path;
 
@@ -20,10 +20,10 @@ external: {type: nodePort, advertise: name, domain: mq.example}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]
 ";
 const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy::Rewrite];
-/// So many of the mutants.
+/// The number of Corefiles to merge into.
 const COUNT: usize = 2_000;
 
-/// Merges by every strategy, and asks about what came out.
+/// Merges with every strategy, and compares the parsed Corefile before and after.
 pub(super) fn run(oracle: &Path, seeds: &[String], mutants: &[String]) -> Result<()> {
     let cluster = cluster().context("the cluster of the mutants")?;
     let mut pairs = Vec::new();
@@ -59,7 +59,7 @@ fn cluster() -> Option<Access> {
     pipeline::access(&sources, &[input], &RequestedRelease::default()).value
 }
 
-/// Returns true when our words came in where they belong, and nothing else changed.
+/// Returns whether the merge added the expected tokens to the right directive or block, and changed nothing else.
 fn holds(before: &Value, after: &Value, strategy: Strategy) -> bool {
     let (Some(before), Some(after)) = (before.as_array(), after.as_array()) else { return false };
     if strategy == Strategy::Zone {
@@ -80,7 +80,7 @@ fn holds(before: &Value, after: &Value, strategy: Strategy) -> bool {
     before.len() == after.len() && one == other && is_within(&was, &is) && new == added(strategy, count(&was))
 }
 
-/// Returns how many words come in: an address and a name each, with a block around them if there was none.
+/// Returns the number of tokens that a merge adds for six host names, including a new `hosts` block if there was none.
 fn added(strategy: Strategy, before: usize) -> usize {
     match strategy {
         Strategy::Rewrite => 6 * 7,
@@ -93,13 +93,13 @@ fn count(words: &Value) -> usize {
     words.as_array().map_or(0, Vec::len)
 }
 
-/// Returns true when all words are among the others, in the same order.
+/// Returns whether `tokens` is a subsequence of `others`.
 fn is_within(words: &Value, others: &Value) -> bool {
     let mut others = others.as_array().into_iter().flatten();
     words.as_array().into_iter().flatten().all(|word| others.any(|other| other == word))
 }
 
-/// Returns the keys and directives of a server block without the numbers of lines.
+/// Returns the keys and directives of a server block, without line numbers.
 fn words(block: &Value) -> Map<String, Value> {
     let mut all = Map::new();
     all.insert("keys".to_owned(), block["keys"].clone());

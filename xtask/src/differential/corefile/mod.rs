@@ -1,5 +1,5 @@
-//! Mutants of Corefiles: CoreDNS' parser and ours refuse the same ones and read the same in the others; and with the
-//! lines of a cluster in them, CoreDNS' parser reads everything else as before.
+//! Differential test on mutated Corefiles: the parsers of CoreDNS and `rmq` must reject the same files, and parse the
+//! rest identically. Merging a cluster's entries must not change how CoreDNS parses anything else.
 
 mod merged;
 
@@ -10,11 +10,11 @@ use super::mutate::Random;
 use crate::process;
 use crate::tools::go_oracle;
 
-/// Every run tries the same mutants.
+/// A fixed seed, so that every run tests the same inputs.
 const SEED: u64 = 6;
 const COUNT: usize = 10_000;
 
-/// What the parser may stumble over.
+/// Fragments to insert, chosen to exercise the parser's edge cases.
 const JUNK: [&str; 40] = [
     "{",
     "}",
@@ -58,7 +58,7 @@ const JUNK: [&str; 40] = [
     "\u{85}",
 ];
 
-/// Tries the mutants.
+/// Runs the test.
 pub fn run() -> Result<()> {
     let oracle = go_oracle::build()?;
     let cases = casebook::read(&process::project_root().join("tests/corefile/cases.txt"))?;
@@ -85,7 +85,7 @@ pub fn run() -> Result<()> {
     merged::run(&oracle, &seeds, &texts)
 }
 
-/// Returns a text, or the beginning of one and the end of another, with up to four faults.
+/// Takes a seed, or splices two seeds together, and applies up to four mutations.
 fn mutant(seeds: &[String], random: &mut Random) -> String {
     let seed = |random: &mut Random| random.one(seeds).cloned().unwrap_or_default();
     let mut text = seed(random);
@@ -100,7 +100,7 @@ fn mutant(seeds: &[String], random: &mut Random) -> String {
     text
 }
 
-/// Returns a place between two characters.
+/// Returns a random character boundary.
 fn place(text: &str, random: &mut Random) -> usize {
     let places: Vec<usize> = text.char_indices().map(|(place, _)| place).chain([text.len()]).collect();
     random.one(&places).copied().unwrap_or_default()
@@ -126,7 +126,7 @@ fn fault(text: &str, random: &mut Random) -> String {
     text
 }
 
-/// Takes a line away, or puts one where it was not.
+/// Removes a random line, or duplicates it at a random position.
 fn with_other_lines(text: &str, random: &mut Random) -> String {
     let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
     let (from, to) = (random.below(lines.len()), random.below(lines.len()));
@@ -139,7 +139,7 @@ fn with_other_lines(text: &str, random: &mut Random) -> String {
     lines.concat()
 }
 
-/// Puts a line end in the place of a blank, or a blank in the place of a line end.
+/// Replaces a random space with a newline, or the reverse.
 fn words_moved(text: &str, random: &mut Random) -> String {
     let (from, to) = if random.below(2) == 0 { (' ', '\n') } else { ('\n', ' ') };
     let places: Vec<usize> = text.match_indices(from).map(|(place, _)| place).collect();

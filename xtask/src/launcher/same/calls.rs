@@ -1,15 +1,14 @@
-//! The calls: a script for bash, and what the native program must print for it, so that the call does what it is for.
+//! The bash scripts to compare. Each has an expected output, which shows that it exercises the intended behaviour.
 
-/// A script and a part of what it prints.
+/// A script, and a substring of its output.
 pub type Call = (&'static str, &'static str);
 
-/// Every call.
 pub const ALL: &[Call] = &[
     (
         "mkdir -p k/l; printf 'brokerName=a\\nbrokerId=0\\nstorePathIndex=b\\n' > k/l/broker.conf; ln -s l k/linked; ln -s l/broker.conf k/b.conf; rmq lint k",
         "RMQ302",
     ),
-    // Where files lie.
+    // Path resolution.
     ("rmq render -f values.yaml --show-values", "fromFile"),
     ("rmq render -f ./values.yaml -f conf/site.yaml --show-values", "groups: 2"),
     ("rmq render -f conf/../values.yaml --show-values", "fromFile"),
@@ -52,14 +51,14 @@ pub const ALL: &[Call] = &[
     ("rmq render -f nowhere.yaml --message-format json", "\"code\":\"RMQ007\""),
     ("rmq render -f nowhere.yaml -f closed/a.yaml --message-format concise", "permission denied"),
     ("rmq render -f - < conf", "it is a folder"),
-    // Mistakes in the call.
+    // Invalid arguments.
     ("rmq", "Usage: rmq"),
     ("rmq rendre", "render"),
     ("rmq render --nothing -f values.yaml", "--nothing"),
     ("rmq render -f", "a value is required"),
     ("rmq render --context a", "never contacts a cluster"),
     ("rmq render --set broker.replicas=1", "RMQ404"),
-    // Folders that are filled.
+    // Output directories.
     ("rmq render mq --output-dir out && ls out | head -3", "code 0"),
     ("rmq render mq --output-dir a/b/c/ && ls a/b/c | wc -l", "code 0"),
     ("rmq render mq --output-dir \"$PWD/out\" -f values.yaml && ls out | wc -l", "code 0"),
@@ -85,7 +84,7 @@ pub const ALL: &[Call] = &[
     ("rmq render mq --output-dir values.yaml/x", "a part of the path is a file"),
     ("rmq render mq --output-dir closed/x", "permission denied"),
     ("rmq render mq --output-dir /proc/nowhere", "cannot write"),
-    // Files that are written.
+    // Output files.
     ("rmq init -q new.yaml && rmq render -f new.yaml -o name | head -1", "/"),
     ("rmq init -q values.yaml", "is already there"),
     ("rmq init -q values.yaml --force", "code 0"),
@@ -116,7 +115,7 @@ pub const ALL: &[Call] = &[
     ("rmq post-render --config mirror.yaml --report nowhere/r.txt < stream.yaml", "there is no such folder"),
     ("rmq post-render --config nowhere.yaml --report r.txt < stream.yaml; cat r.txt", "there is no such file"),
     ("rmq post-render --report stream.yaml stream.yaml", "code 0"),
-    // Names for clients, in files of others.
+    // Host names for clients, in existing hosts files and Corefiles.
     ("rmq hosts -qf names.yaml", "10.0.0.1 rocketmq-broker-0"),
     (
         "rmq hosts -qf names.yaml --apply hosts > new; rmq hosts -qf names.yaml --apply new --remove",
@@ -134,14 +133,14 @@ pub const ALL: &[Call] = &[
     ("rmq coredns merge -qf names.yaml - < Corefile", "10.0.0.2 rocketmq-broker-1"),
     ("rmq coredns merge -qf names.yaml nowhere", "there is no such file"),
     ("rmq coredns merge -qf - Corefile < names.yaml", "10.0.0.3 rocketmq-broker-2"),
-    // Names and callers.
+    // Program names and plugin environments.
     ("as rmq-post-renderer --config mirror.yaml < stream.yaml", "registry.example:5000/busybox"),
     ("as rmq-post-renderer post-render stream.yaml --report r.txt", "image: busybox"),
     ("as rmq-post-renderer --help", "Usage: rmq post-render"),
     ("as kubectl-rmq render --help", "Usage: kubectl rmq render"),
     ("as kubectl-rmq", "Usage: kubectl rmq"),
     ("HELM_PLUGIN_NAME=rmq HELM_NAMESPACE=orders rmq render -o json | grep -m1 orders", "orders"),
-    // Streams.
+    // Standard streams.
     ("rmq render -o name | head -1", "code 0"),
     ("rmq render | true; echo ${PIPESTATUS[0]}", "0\n"),
     ("rmq render --set broker.groups=200 | head -1; echo ${PIPESTATUS[0]}", "0\n"),

@@ -1,4 +1,4 @@
-//! The control plane of Kubernetes with etcd, kubectl and CoreDNS: one Go binary and a link for each program.
+//! Builds the Kubernetes control plane, etcd, kubectl and CoreDNS as one Go binary, with a symbolic link per program.
 
 mod pin;
 
@@ -16,11 +16,11 @@ const KUBERNETES: &str = "1.37.2";
 const ETCD: &str = "3.7.0";
 const COREDNS: &str = "1.15.0";
 
-/// The names that main.go knows.
+/// The program names that main.go dispatches on.
 pub const PROGRAMS: [&str; 6] =
     ["coredns", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"];
 
-/// Builds the programs, unless the cache has them, and returns the folder in which they are.
+/// Builds the programs unless they are cached, and returns their directory.
 pub fn build() -> Result<PathBuf> {
     let sources = sources();
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
@@ -43,12 +43,12 @@ pub fn build() -> Result<PathBuf> {
     })
 }
 
-/// Returns the folder with the sources of the binary.
+/// Returns the source directory of the binary.
 pub fn sources() -> PathBuf {
     process::project_root().join("tests/tools/kubernetes")
 }
 
-/// Returns the lines of go.mod that choose the versions.
+/// Returns the `require` lines of go.mod that pin the versions.
 fn requirements() -> [String; 3] {
     [
         format!("github.com/coredns/coredns v{COREDNS}"),
@@ -67,7 +67,7 @@ fn compile(sources: &Path, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Stamps the version, as the released programs are: clients such as Helm ask the API server for it.
+/// Stamps the version as upstream releases do, because clients such as Helm query the API server for it.
 fn link_flags() -> String {
     let package = "k8s.io/component-base/version";
     let mut numbers = KUBERNETES.split('.');

@@ -1,7 +1,7 @@
 //! `cargo xtask judges pin`: writes go.mod and go.sum of the control plane.
 //!
-//! Kubernetes takes its own libraries from a folder of its repository, which no other module can. Each of them is also
-//! published, as 0.37.2 for Kubernetes 1.37.2, and the new go.mod replaces it by that.
+//! Kubernetes replaces its own libraries with paths in its `staging` directory, which other modules cannot do. Each
+//! library is also published (as 0.37.2 for Kubernetes 1.37.2), so the generated go.mod uses that version instead.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -13,14 +13,14 @@ use super::{KUBERNETES, requirements, sources};
 use crate::process;
 use crate::tools::go;
 
-/// What `go mod download -json` says.
+/// The output of `go mod download -json`.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Downloaded {
     go_mod: PathBuf,
 }
 
-/// Writes both files for the versions of this program, and lets `go mod tidy` add all that they need.
+/// Writes go.mod for the pinned versions, then runs `go mod tidy` to complete it and go.sum.
 pub fn pin() -> Result<()> {
     let published = published()?;
     let module = sources().join("go.mod");
@@ -32,7 +32,7 @@ pub fn pin() -> Result<()> {
 fn published() -> Result<String> {
     let mut go = Command::new("go");
     go.args(["mod", "download", "-json", &format!("k8s.io/kubernetes@v{KUBERNETES}")]);
-    // Outside a module, so that the go.mod that is about to be replaced has no say.
+    // Run outside any module, so that the outdated go.mod has no effect.
     let downloaded = process::output(go.env("GOTOOLCHAIN", "local").current_dir(std::env::temp_dir()))?;
     let Downloaded { go_mod } = serde_json::from_slice(&downloaded)?;
     std::fs::read_to_string(&go_mod).with_context(|| format!("cannot read {}", go_mod.display()))
@@ -52,7 +52,7 @@ fn go_mod(published: &str) -> Result<String> {
     ))
 }
 
-/// Returns the module that a line replaces by a folder of the repository.
+/// Returns the module that a `replace` line redirects to the `staging` directory.
 fn library(line: &str) -> Option<&str> {
     let (module, folder) = line.trim().trim_start_matches("replace ").split_once(" => ")?;
     folder.starts_with("./staging/").then_some(module)

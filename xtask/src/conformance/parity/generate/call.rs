@@ -1,4 +1,4 @@
-//! How values are given: in which texts, with which flags, under which name.
+//! Generates the ways to pass values to `rmq`: files, flags, release name and output format.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -9,7 +9,7 @@ use super::object::label;
 use super::yaml::{self, Style};
 use crate::conformance::parity::case::{Case, File, STDIN};
 
-/// A way to give values.
+/// The form of a `render` invocation, without the values themselves.
 #[derive(Clone, Debug)]
 pub struct Call {
     delivery: Delivery,
@@ -22,7 +22,7 @@ pub struct Call {
     format: &'static str,
 }
 
-/// The texts that hold the values.
+/// Which inputs contain the values.
 #[derive(Clone, Copy, Debug)]
 enum Delivery {
     File,
@@ -30,7 +30,7 @@ enum Delivery {
     TwoFiles,
 }
 
-/// Flags that fit to any values.
+/// `--set` arguments that are valid with any generated values.
 const SET: &[&str] = &[
     "clusterName=fromSet",
     "broker.config.fileReservedTime=48",
@@ -41,7 +41,7 @@ const SET: &[&str] = &[
 const SET_STRING: &[&str] = &["broker.annotations.number=123", "namesrv.podAnnotations.flag=true"];
 const SET_JSON: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#, r#"image={"pullPolicy":"Always"}"#];
 
-/// Draws a way to give values.
+/// Generates a random invocation.
 pub fn call() -> impl Strategy<Value = Call> {
     let delivery = select(vec![Delivery::File, Delivery::File, Delivery::Stdin, Delivery::TwoFiles]);
     let text = (delivery, select(vec![Style::Block, Style::Block, Style::Windows, Style::Flow]));
@@ -62,13 +62,13 @@ pub fn call() -> impl Strategy<Value = Call> {
     )
 }
 
-/// Mostly none of them, so that the values themselves are seen.
+/// Usually selects no flags, so that they do not mask the generated values.
 fn few(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![2 => vec(Just(""), 0), 1 => subsequence(flags.to_vec(), 0..=2)]
 }
 
 impl Call {
-    /// Returns the case that gives these values.
+    /// Returns the case that passes these values.
     pub fn of(self, values: &Value, id: String) -> Case {
         let owned = |list: Vec<&str>| list.into_iter().map(str::to_owned).collect();
         Case {
@@ -96,7 +96,7 @@ impl Call {
     }
 }
 
-/// Returns the fields of even and of odd number.
+/// Distributes the top-level fields alternately over two mappings.
 fn split(values: &Value) -> (Value, Value) {
     let (mut one, mut two) = (Map::new(), Map::new());
     for (number, (key, value)) in values.as_object().into_iter().flatten().enumerate() {

@@ -1,4 +1,4 @@
-//! Mistakes, each of which makes values that render into values that fail.
+//! Faults that turn a valid case into one that fails.
 
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -7,20 +7,20 @@ use serde_json::{Value, json};
 use super::yaml::{self, Style};
 use crate::conformance::parity::case::Case;
 
-/// One mistake.
+/// A change that makes a case invalid.
 #[derive(Clone, Debug)]
 pub enum Fault {
-    /// A field gets this value.
+    /// Sets the field at this JSON pointer.
     Value(&'static str, Value),
-    /// The text gets this line at its end.
+    /// Appends this line to the values file.
     Line(&'static str),
-    /// The call gets this `--set`.
+    /// Adds this `--set` argument.
     Set(String),
-    /// The call gets this NAME.
+    /// Uses this release name.
     Name(String),
 }
 
-/// Draws a mistake.
+/// Generates a random fault.
 pub fn fault() -> impl Strategy<Value = Fault> {
     let typo = "[a-z]{3,12}Q".prop_map(|key| Fault::Set(format!("{key}.x=1")));
     prop_oneof![4 => select(values()), 2 => select(lines()), 2 => select(sets()), 1 => name(), 1 => typo]
@@ -74,7 +74,7 @@ fn name() -> impl Strategy<Value = Fault> {
 }
 
 impl Fault {
-    /// Makes the mistake in a case that renders: its values tree and, after that, its text.
+    /// Applies this fault to a valid case, and writes `values` as the case's first file.
     pub fn apply(&self, mut case: Case, mut values: Value) -> Case {
         if let Self::Value(path, value) = self {
             put(&mut values, path, value.clone());
@@ -92,7 +92,7 @@ impl Fault {
     }
 }
 
-/// Sets the field at `/a/b`; what is not a mapping on the way becomes one.
+/// Sets the field at a path such as `/a/b`. Intermediate values that are not mappings are replaced by mappings.
 fn put(values: &mut Value, path: &str, value: Value) {
     let mut place = values;
     for key in path.split('/').skip(1) {

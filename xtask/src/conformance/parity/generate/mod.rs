@@ -1,4 +1,4 @@
-//! Random cases: a seed draws the same ones on every machine, another seed draws others.
+//! Generates random cases. A given seed yields the same cases on every machine.
 
 mod call;
 mod fault;
@@ -20,7 +20,7 @@ pub const RENDERING: usize = 200;
 /// How many random cases fail.
 pub const FAILING: usize = 50;
 
-/// Draws the cases of a seed.
+/// Generates the cases for a seed.
 pub fn cases(seed: u64) -> Result<Vec<Case>> {
     let mut runner = runner(seed);
     let mut cases = Vec::new();
@@ -36,7 +36,7 @@ pub fn cases(seed: u64) -> Result<Vec<Case>> {
     Ok(cases)
 }
 
-/// Values of which a cluster can be made.
+/// Generates values that render successfully.
 fn sound() -> impl Strategy<Value = Value> {
     shape::shape().prop_flat_map(|shape| values::values(&shape))
 }

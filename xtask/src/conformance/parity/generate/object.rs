@@ -1,4 +1,4 @@
-//! Mappings as strategies: a list of fields, some of them left out.
+//! Proptest strategies for mappings with optional fields.
 
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -7,15 +7,15 @@ use serde_json::{Map, Value};
 /// A strategy for one value.
 pub type Any = BoxedStrategy<Value>;
 
-/// A field that may be left out.
+/// A field's name, and a strategy that yields `None` to omit the field.
 pub type Field = (&'static str, BoxedStrategy<Option<Value>>);
 
-/// Returns a field that is sometimes there.
+/// Returns a field that is sometimes present.
 pub fn maybe<T: Into<Value> + 'static>(name: &'static str, value: impl Strategy<Value = T> + 'static) -> Field {
     (name, proptest::option::weighted(0.35, value.prop_map(Into::into)).boxed())
 }
 
-/// Returns a field that is always there.
+/// Returns a field that is always present.
 pub fn always<T: Into<Value> + 'static>(name: &'static str, value: impl Strategy<Value = T> + 'static) -> Field {
     (name, value.prop_map(|value| Some(value.into())).boxed())
 }
@@ -30,7 +30,7 @@ pub fn object(fields: Vec<Field>) -> Any {
     values.prop_map(zip).boxed()
 }
 
-/// Returns one of these words.
+/// Selects one of these strings.
 pub fn word(words: &[&'static str]) -> impl Strategy<Value = String> + use<> {
     select(words.to_vec()).prop_map(str::to_owned)
 }
@@ -40,7 +40,7 @@ pub fn label() -> impl Strategy<Value = String> {
     "[a-z]([a-z0-9-]{0,18}[a-z0-9])?"
 }
 
-/// Returns a mapping of up to three texts.
+/// Generates a mapping of up to three strings, with keys that match the regular expression `key`.
 pub fn texts(key: &'static str, text: impl Strategy<Value = String> + 'static) -> Any {
     let entries = proptest::collection::btree_map(key, text, 0..=3);
     entries.prop_map(|map| map.into_iter().map(|(key, text)| (key, Value::String(text))).collect::<Value>()).boxed()

@@ -1,12 +1,12 @@
-//! The facts of a cluster that several values depend on, drawn first, so that the values agree by construction.
+//! The cluster parameters that several values depend on. They are generated first, so that the values are consistent.
 
 use proptest::prelude::*;
 use proptest::sample::select;
 
-/// Such facts.
+/// The topology and sizing of a generated cluster.
 #[derive(Clone, Debug)]
 pub struct Shape {
-    /// The RocketMQ version; nothing for the default one.
+    /// The RocketMQ version, or `None` for the default.
     pub version: Option<&'static str>,
     /// `broker.groups`.
     pub groups: u16,
@@ -14,11 +14,10 @@ pub struct Shape {
     pub replicas: u16,
     /// `namesrv.replicas`.
     pub namesrv: u16,
-    /// How clients outside come in.
     pub entry: Entry,
     /// `broker.persistence.type`.
     pub store: &'static str,
-    /// Kubernetes nodes beyond those that are needed.
+    /// The number of Kubernetes nodes in addition to the required ones.
     pub spare_nodes: u16,
     /// The heap of a broker, in MiB.
     pub heap: u32,
@@ -26,12 +25,12 @@ pub struct Shape {
     pub direct: u32,
 }
 
-/// How clients outside come in.
+/// How external clients reach the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
-    /// Not at all.
+    /// The cluster is not exposed.
     None,
-    /// By node ports.
+    /// Through node ports.
     NodePort {
         /// `external.advertise`.
         advertise: &'static str,
@@ -39,20 +38,20 @@ pub enum Entry {
         base: u16,
         /// `broker.portStep`.
         step: u16,
-        /// What the stride has beyond the ports of a group.
+        /// The number of unused ports between consecutive broker groups.
         slack: u16,
     },
 }
 
 impl Shape {
-    /// Returns how many nodes are named: enough for every member and every name server, or none.
+    /// Returns the length of `nodes`: enough for every replica and name server, or 0 if the values need no nodes.
     pub fn nodes(&self) -> u16 {
         let is_needed = self.entry != Entry::None || self.store == "local";
         if is_needed { self.replicas.max(self.namesrv) + self.spare_nodes } else { 0 }
     }
 }
 
-/// Draws a shape of which a cluster can be made.
+/// Generates a valid shape.
 pub fn shape() -> impl Strategy<Value = Shape> {
     let version = select(vec![None, Some("4.9.7")]);
     let size = (1..=3u16, select(vec![1u16, 3, 5]), 1..=4u16);

@@ -1,4 +1,4 @@
-//! Random values of which a cluster can be made: one field, one line.
+//! Generates valid random values, with one line per field.
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::object::{Any, Field, always, label, maybe, object, texts, word};
 use super::shape::{Entry, Shape};
 
-/// Texts that a careless writer or reader of YAML mistakes for something else.
+/// Strings that a careless YAML writer or parser would misinterpret.
 const AWKWARD: &[&str] = &[
     "",
     "yes",
@@ -47,7 +47,7 @@ pub fn values(shape: &Shape) -> Any {
     ])
 }
 
-/// A mode that the version has, and that makes something of so many members.
+/// Generates a mode that is valid for the version and the replica count.
 fn mode(shape: &Shape) -> Field {
     match (shape.version, shape.replicas) {
         (Some(_), _) => maybe("mode", word(&["dledger"])),
@@ -132,7 +132,7 @@ fn options() -> impl Strategy<Value = Vec<String>> {
     proptest::collection::vec("-D[a-z]{1,8}=[a-z0-9]{1,8}", 0..=2)
 }
 
-/// The limit leaves half of itself to the page cache.
+/// The memory limit leaves about half for the page cache.
 fn resources(shape: &Shape) -> Value {
     let used = shape.heap + shape.direct;
     json!({"requests": {"cpu": "500m", "memory": format!("{used}Mi")}, "limits": {"memory": format!("{}Mi", used * 2 + 512)}})
@@ -188,7 +188,7 @@ fn external(entry: Entry) -> Any {
     }
 }
 
-/// What every component has.
+/// The Pod settings that all components share.
 fn knobs() -> Vec<super::object::Field> {
     vec![
         maybe("labels", labels()),

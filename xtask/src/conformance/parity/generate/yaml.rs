@@ -1,13 +1,13 @@
-//! Values as YAML text, in several ways of writing the same.
+//! Serialises values as YAML in several equivalent styles.
 
 use serde_json::Value;
 
-/// A way of writing.
+/// A YAML formatting style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Style {
     /// Indented blocks.
     Block,
-    /// The same with comments and the line ends of Windows.
+    /// Indented blocks with a comment and CRLF line endings.
     Windows,
     /// One line of JSON.
     Flow,
@@ -28,7 +28,7 @@ fn block(value: &Value) -> String {
     text
 }
 
-/// Writes a mapping or a list that is not empty on lines of its own, anything else on one line.
+/// Writes a non-empty mapping or list in block style, and any other value on one line.
 fn write_block(value: &Value, indent: usize, text: &mut String) {
     let pad = "  ".repeat(indent);
     match value {
@@ -62,7 +62,7 @@ fn write_nested(value: &Value, indent: usize, text: &mut String) {
     }
 }
 
-/// JSON, which is YAML; without quotes where that surely reads back as the same text.
+/// Formats a value as JSON, which is valid YAML. Omits the quotes where a plain scalar is unambiguous.
 fn scalar(value: &Value) -> String {
     match value.as_str() {
         Some(text) if is_plain(text) => text.to_owned(),
