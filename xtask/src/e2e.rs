@@ -10,53 +10,53 @@ use serde_json::{Value, json};
 
 use crate::conformance::clients::CLUSTERS;
 use crate::dist;
-use crate::prerequisites::{self, Need};
+use crate::prerequisites::{self, Prerequisite};
 use crate::process::{self, cargo};
 use crate::support::build::{self, Profile};
-use crate::tools::clients::{Program, built};
+use crate::tools::clients::{Program, build_client};
 use crate::tools::go::{self, Compiler};
-use crate::tools::{kubernetes, nodes, prometheus, rocketmq, types};
+use crate::tools::{kubernetes, nodes, prometheus, rocketmq, crds};
 
 /// The prerequisites of the e2e runner.
-pub const NEEDS: &[Need] = &[
-    Need::RustToolchain,
-    Need::CCompiler,
-    Need::Go,
-    Need::Jdk,
-    Need::Maven,
-    Need::Python,
-    Need::Node,
-    Need::Npm,
-    Need::OpenSsl,
-    Need::Namespaces,
+pub const PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::Go,
+    Prerequisite::Jdk,
+    Prerequisite::Maven,
+    Prerequisite::Python,
+    Prerequisite::Node,
+    Prerequisite::Npm,
+    Prerequisite::OpenSsl,
+    Prerequisite::Namespaces,
 ];
 
 /// The prerequisites of scenarios on real nodes.
-pub const REAL_NEEDS: &[Need] =
-    &[Need::RustToolchain, Need::CCompiler, Need::Go, Need::Jdk, Need::Maven, Need::Namespaces, Need::RealNodes];
+pub const REAL_NODE_PREREQUISITES: &[Prerequisite] =
+    &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Go, Prerequisite::Jdk, Prerequisite::Maven, Prerequisite::Namespaces, Prerequisite::RealNodes];
 
 /// The RocketMQ version that is downloaded for every run.
-const USUAL: &str = rocketmq::SERVERS[0];
+const DEFAULT_VERSION: &str = rocketmq::SERVERS[0];
 
 /// Replaces this process with the e2e runner, so that signals from the terminal go only to the runner.
 pub fn run(args: &[String]) -> Result<()> {
     let lists = args.iter().any(|arg| arg == "--list");
-    let mut program = if lists { Command::new(program()?) } else { prepared(args)? };
-    Err(program.args(args).exec()).context("cannot start the proof")
+    let mut program = if lists { Command::new(build_runner()?) } else { prepare(args)? };
+    Err(program.args(args).exec()).context("cannot start the e2e runner")
 }
 
 /// Runs the e2e runner as a child process. `args` names scenarios or `--all`; if empty, the default scenarios run.
 pub fn prove(args: &[&str]) -> Result<()> {
     let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
-    process::run(prepared(&args)?.args(&args))
+    process::run(prepare(&args)?.args(&args))
 }
 
 /// Applies manifest files to an empty API server, and runs the commands in a directory with a shell.
-pub fn take(files: &[PathBuf], commands: &Path) -> Result<()> {
+pub fn apply(files: &[PathBuf], commands: &Path) -> Result<()> {
     let mut args = vec!["manifests", "commands", "--commands"];
-    args.push(commands.to_str().context("a path that is no text")?);
+    args.push(commands.to_str().context("a path is not valid UTF-8")?);
     for file in files {
-        args.extend(["--manifests", file.to_str().context("a path that is no text")?]);
+        args.extend(["--manifests", file.to_str().context("a path is not valid UTF-8")?]);
     }
     prove(&args)
 }
@@ -64,14 +64,14 @@ pub fn take(files: &[PathBuf], commands: &Path) -> Result<()> {
 /// Downloads and builds the tools that every scenario needs.
 pub fn fetch() -> Result<()> {
     kubernetes::build()?;
-    types::all()?;
+    crds::all()?;
     rocketmq::SERVERS.iter().try_for_each(|version| rocketmq::driver(version).map(drop))
 }
 
 /// Builds the runner and the tools that `args` needs. The returned command does not have the arguments yet.
-fn prepared(args: &[String]) -> Result<Command> {
-    prerequisites::demand(NEEDS)?;
-    let program = program()?;
+fn prepare(args: &[String]) -> Result<Command> {
+    prerequisites::require(PREREQUISITES)?;
+    let program = build_runner()?;
     let needed = String::from_utf8(process::output(Command::new(&program).arg("--tools").args(args))?)?;
     let mut command = Command::new(program);
     command.env("RMQ_E2E_TOOLS", tools(&needed)?.to_string());
@@ -79,7 +79,7 @@ fn prepared(args: &[String]) -> Result<Command> {
 }
 
 /// Builds the program that runs the scenarios.
-fn program() -> Result<PathBuf> {
+fn build_runner() -> Result<PathBuf> {
     eprintln!("    cargo build --package e2e");
     process::run(cargo().args(["build", "--quiet", "--package", "e2e"]))?;
     Ok(build::target().join("debug/e2e"))
@@ -92,12 +92,12 @@ fn tools(needed: &str) -> Result<serde_json::Value> {
     let has = |tool: &str| needed.lines().any(|line| line == tool);
     let is_real = has("real-nodes");
     if is_real {
-        prerequisites::demand(REAL_NEEDS)?;
+        prerequisites::require(REAL_NODE_PREREQUISITES)?;
     }
     let versions = needed.lines().filter_map(|line| line.strip_prefix("rocketmq "));
     let mut servers = BTreeMap::new();
     let mut drivers = BTreeMap::new();
-    for version in versions.chain([USUAL]) {
+    for version in versions.chain([DEFAULT_VERSION]) {
         servers.insert(version, rocketmq::servers(version)?);
         drivers.insert(version, rocketmq::driver(version)?);
     }
@@ -105,9 +105,9 @@ fn tools(needed: &str) -> Result<serde_json::Value> {
         "project": process::project_root(),
         "kubernetes": if is_real { nodes::control_plane()? } else { kubernetes::build()? },
         "nodes": if is_real { nodes::tools()? } else { Value::Null },
-        "types": types::all()?,
+        "types": crds::all()?,
         "prometheus": if has("prometheus") { Some(prometheus::programs()?) } else { None },
-        "helm": if has("helm") { helms()? } else { Value::Null },
+        "helm": if has("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
         "rocketmq": servers,
         "driver": drivers,
@@ -116,8 +116,8 @@ fn tools(needed: &str) -> Result<serde_json::Value> {
     }))
 }
 
-fn helms() -> Result<Value> {
-    let helm = |module| go::installed("helm", module, Compiler::Quick);
+fn helm_paths() -> Result<Value> {
+    let helm = |module| go::ensure_installed("helm", module, Compiler::Unoptimised);
     let post_renderer = dist::unpacked("rmq-post-renderer", Profile::Dev, "e2e")?;
     Ok(json!({"three": helm(go::HELM[0])?, "four": helm(go::HELM[1])?, "postRenderer": post_renderer}))
 }
@@ -125,10 +125,10 @@ fn helms() -> Result<Value> {
 fn clients(rmq: &Path) -> Result<BTreeMap<String, Program>> {
     let mut programs = BTreeMap::new();
     for (cluster, arguments, languages) in CLUSTERS {
-        for position in ["other-namespace", "outside"] {
+        for location in ["other-namespace", "outside"] {
             for language in languages {
-                let program = built(rmq, arguments, position, language)?;
-                programs.insert(format!("{cluster}/{position}/{language}"), program);
+                let program = build_client(rmq, arguments, location, language)?;
+                programs.insert(format!("{cluster}/{location}/{language}"), program);
             }
         }
     }
@@ -140,5 +140,5 @@ fn java_home() -> Result<PathBuf> {
     let javac = process::find("javac").context("no javac on the PATH")?;
     let javac = javac.canonicalize().with_context(|| format!("cannot follow {}", javac.display()))?;
     let home = javac.parent().and_then(Path::parent).filter(|home| home.join("bin/java").is_file());
-    Ok(home.with_context(|| format!("no bin/java beside {}", javac.display()))?.to_owned())
+    Ok(home.with_context(|| format!("no bin/java next to {}", javac.display()))?.to_owned())
 }

@@ -9,24 +9,24 @@ use std::process::Command;
 use anyhow::{Result, bail, ensure};
 use casebook::Case;
 
-use crate::prerequisites::{self, Need};
+use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 use crate::tools::go_oracle;
 
 /// The fuzz targets, each with the property that it tests.
 const TARGETS: &[(&str, &str)] = &[
-    ("reader", "streams of YAML: rmq reads in them what Kubernetes reads"),
-    ("post-render", "streams of manifests: twice is once, and what is not changed keeps its bytes"),
-    ("corefile", "Corefiles: the lines of a cluster go in and out, the rest stays as it was"),
-    ("values", "values: manifests or errors with a place, and no text becomes structure"),
+    ("reader", "multi-document YAML: rmq parses it as Kubernetes does"),
+    ("post-render", "manifests: post-rendering is idempotent, and preserves unchanged bytes"),
+    ("corefile", "Corefiles: adding and removing a cluster's entries leaves the rest unchanged"),
+    ("values", "values: rendering yields manifests or located errors, and no string injects YAML"),
 ];
 
 const SECONDS: u32 = 600;
 
 const USAGE: &str = "\
-usage: cargo xtask fuzz TARGET [SECONDS]   looks for an input that breaks a law, for ten minutes or as long as you say
-       cargo xtask fuzz TARGET FILE        tries one input again
-       cargo xtask fuzz TARGET keep        keeps in tests/fuzz/corpus the fewest inputs that reach all that was reached";
+usage: cargo xtask fuzz TARGET [SECONDS]   searches for an input that violates a property (default: 600 seconds)
+       cargo xtask fuzz TARGET FILE        replays one input
+       cargo xtask fuzz TARGET keep        updates tests/fuzz/corpus to a minimal set of inputs with the same coverage";
 
 /// The rustc flags that add coverage instrumentation for libFuzzer.
 const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
@@ -47,10 +47,10 @@ pub fn run(args: &[String]) -> Result<()> {
     ensure!(known, "no target `{name}`; `cargo xtask fuzz` lists them");
     match rest {
         [] => Target::build(name)?.search(SECONDS),
-        [word] if word == "keep" => Target::build(name)?.keep(),
-        [word] => match word.parse() {
+        [arg] if arg == "keep" => Target::build(name)?.update_corpus(),
+        [arg] => match arg.parse() {
             Ok(seconds) => Target::build(name)?.search(seconds),
-            Err(_) => Target::build(name)?.again(Path::new(word)),
+            Err(_) => Target::build(name)?.replay(Path::new(arg)),
         },
         _ => bail!("{USAGE}"),
     }
@@ -64,29 +64,29 @@ struct Target {
     /// The file with the committed corpus.
     corpus: PathBuf,
     /// The working directory for generated inputs.
-    folder: PathBuf,
+    dir: PathBuf,
 }
 
 impl Target {
     fn build(name: &str) -> Result<Self> {
-        prerequisites::demand(&[Need::CxxCompiler])?;
+        prerequisites::require(&[Prerequisite::CxxCompiler])?;
         let (root, sources) = (process::project_root(), process::project_root().join("tests/fuzz"));
         let target = root.join("target/fuzz");
-        lock(&root.join("Cargo.lock"), &sources.join("Cargo.lock"))?;
+        copy_lockfile(&root.join("Cargo.lock"), &sources.join("Cargo.lock"))?;
         let mut cargo = process::cargo();
         cargo.args(["build", "--release", "--target", "host-tuple", "--bin", name]);
         cargo.arg("--manifest-path").arg(sources.join("Cargo.toml")).arg("--target-dir").arg(&target);
         process::step("build the target", || process::run(cargo.env("RUSTFLAGS", COVERAGE)))?;
         let oracle = if name == "reader" {
-            prerequisites::demand(&[Need::Go])?;
+            prerequisites::require(&[Prerequisite::Go])?;
             Some(go_oracle::build()?)
         } else {
             None
         };
         let program = target.join(host()?).join("release").join(name);
-        let folder = target.join("inputs").join(name);
-        std::fs::create_dir_all(folder.join("new"))?;
-        Ok(Self { name: name.to_owned(), program, oracle, corpus: sources.join(format!("corpus/{name}.txt")), folder })
+        let dir = target.join("inputs").join(name);
+        std::fs::create_dir_all(dir.join("new"))?;
+        Ok(Self { name: name.to_owned(), program, oracle, corpus: sources.join(format!("corpus/{name}.txt")), dir })
     }
 
     fn command(&self) -> Command {
@@ -97,39 +97,39 @@ impl Target {
     }
 
     /// Writes the committed corpus to a directory, one file per input, as libFuzzer expects.
-    fn unpacked(&self) -> Result<PathBuf> {
-        let folder = empty(self.folder.join("committed"))?;
+    fn unpack_corpus(&self) -> Result<PathBuf> {
+        let dir = empty(self.dir.join("committed"))?;
         for input in casebook::read(&self.corpus)? {
-            std::fs::write(folder.join(input.name), input.text)?;
+            std::fs::write(dir.join(input.name), input.text)?;
         }
-        Ok(folder)
+        Ok(dir)
     }
 
     fn search(&self, seconds: u32) -> Result<()> {
-        let broken = self.folder.join("broken");
-        let _ = std::fs::remove_file(&broken);
+        let failing_input = self.dir.join("broken");
+        let _ = std::fs::remove_file(&failing_input);
         let mut command = self.command();
         command.arg(format!("-max_total_time={seconds}")).arg("-max_len=4096").arg("-use_value_profile=1");
         command.arg(format!("-dict={}", self.corpus.with_extension("words").display()));
-        command.arg(format!("-exact_artifact_path={}", broken.display()));
-        let done = process::run(command.arg(self.folder.join("new")).arg(self.unpacked()?));
-        if done.is_err() && broken.is_file() {
-            let (name, broken) = (&self.name, broken.display());
-            bail!("a law is broken by {broken}\nTo try this input again: cargo xtask fuzz {name} {broken}");
+        command.arg(format!("-exact_artifact_path={}", failing_input.display()));
+        let result = process::run(command.arg(self.dir.join("new")).arg(self.unpack_corpus()?));
+        if result.is_err() && failing_input.is_file() {
+            let (name, failing_input) = (&self.name, failing_input.display());
+            bail!("a property is violated by {failing_input}\nTo replay this input: cargo xtask fuzz {name} {failing_input}");
         }
-        done
+        result
     }
 
-    fn again(&self, input: &Path) -> Result<()> {
+    fn replay(&self, input: &Path) -> Result<()> {
         ensure!(input.is_file(), "there is no file {}\n{USAGE}", input.display());
         process::run(self.command().arg(input))
     }
 
-    fn keep(&self) -> Result<()> {
-        let kept = empty(self.folder.join("kept"))?;
+    fn update_corpus(&self) -> Result<()> {
+        let kept = empty(self.dir.join("kept"))?;
         let mut merge = self.command();
         merge.args(["-set_cover_merge=1", "-use_counters=0"]);
-        process::run(merge.arg(&kept).arg(self.unpacked()?).arg(self.folder.join("new")))?;
+        process::run(merge.arg(&kept).arg(self.unpack_corpus()?).arg(self.dir.join("new")))?;
         let before = casebook::read(&self.corpus)?;
         let mut inputs = Vec::new();
         for entry in std::fs::read_dir(&kept)? {
@@ -140,22 +140,22 @@ impl Target {
             let name = entry.file_name().to_string_lossy().chars().take(8).collect();
             inputs.push(known.unwrap_or_else(|| Case { name, text, ..Case::default() }));
         }
-        inputs.sort_by(|one, other| one.name.cmp(&other.name));
+        inputs.sort_by(|left, right| left.name.cmp(&right.name));
         Ok(casebook::write(&self.corpus, &inputs)?)
     }
 }
 
 /// Empties or creates a directory, and returns it.
-fn empty(folder: PathBuf) -> Result<PathBuf> {
-    let _ = std::fs::remove_dir_all(&folder);
-    std::fs::create_dir_all(&folder)?;
-    Ok(folder)
+fn empty(dir: PathBuf) -> Result<PathBuf> {
+    let _ = std::fs::remove_dir_all(&dir);
+    std::fs::create_dir_all(&dir)?;
+    Ok(dir)
 }
 
 /// Copies the workspace's Cargo.lock if it is newer, to fuzz the same crate versions. Cargo adds libFuzzer's crates.
-fn lock(ours: &Path, copy: &Path) -> Result<()> {
-    let changed = |path: &Path| path.metadata().and_then(|about| about.modified()).ok();
-    if changed(copy) < changed(ours) {
+fn copy_lockfile(ours: &Path, copy: &Path) -> Result<()> {
+    let modified_at = |path: &Path| path.metadata().and_then(|about| about.modified()).ok();
+    if modified_at(copy) < modified_at(ours) {
         std::fs::copy(ours, copy)?;
     }
     Ok(())

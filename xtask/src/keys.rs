@@ -39,10 +39,10 @@ const CLASSES: [Class; 10] = [
 const ADDRESSES: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
 /// Type and default of a key in one version.
-type Cell = (String, String);
+type KeyDefinition = (String, String);
 
 /// The keys of one class, each with its definition by release index.
-type Columns = BTreeMap<String, BTreeMap<usize, Cell>>;
+type KeyTable = BTreeMap<String, BTreeMap<usize, KeyDefinition>>;
 
 /// What to do with the generated tables.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -61,25 +61,25 @@ pub fn generate(mode: Tables) -> Result<()> {
 
 /// Adds a version to the data files, from its jars.
 pub fn add(version: &str) -> Result<()> {
-    ensure!(Version::parse(version).is_some(), "`{version}` is no version");
+    ensure!(Version::parse(version).is_some(), "`{version}` is not a version");
     let mut releases = Release::all()?;
-    ensure!(releases.iter().all(|release| release.version != version), "RocketMQ {version} has its table already");
+    ensure!(releases.iter().all(|release| release.version != version), "RocketMQ {version} already has a key table");
     releases.push(Release::published(version)?);
     releases.sort_by_key(|release| Version::parse(&release.version));
     let tables = tables(&releases, |release| release.version == version)?;
     emit(&releases, &tables, Tables::Write)?;
-    Release::keep(&releases)?;
-    println!("the keys of RocketMQ {version} are in {DATA}; `git diff` shows what is new and what is gone");
+    Release::save_all(&releases)?;
+    println!("the keys of RocketMQ {version} are in {DATA}; `git diff` shows the added and removed keys");
     Ok(())
 }
 
 /// Returns the keys of every class. Releases that `is_read` excludes, and unpublished artifacts, keep their old data.
-fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BTreeMap<&'static str, Columns>> {
-    let mut tables: BTreeMap<&str, Columns> = CLASSES.iter().map(|class| (class.name, Columns::new())).collect();
+fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BTreeMap<&'static str, KeyTable>> {
+    let mut tables: BTreeMap<&str, KeyTable> = CLASSES.iter().map(|class| (class.name, KeyTable::new())).collect();
     for (number, release) in releases.iter().enumerate().filter(|(_, release)| is_read(release)) {
-        for (class, key, cell) in process::step(&format!("keys of {}", release.version), || dump(release))? {
-            let cells = tables.entry(class).or_default().entry(key).or_default();
-            ensure!(cells.insert(number, cell).is_none(), "{class} holds a key twice in {}", release.version);
+        for (class, key, definition) in process::step(&format!("keys of {}", release.version), || dump(release))? {
+            let definitions = tables.entry(class).or_default().entry(key).or_default();
+            ensure!(definitions.insert(number, definition).is_none(), "{class} has a duplicate key in {}", release.version);
         }
     }
     for class in &CLASSES {
@@ -93,16 +93,16 @@ fn path(class: &str) -> PathBuf {
     process::project_root().join(DATA).join(format!("{class}.txt"))
 }
 
-fn emit(releases: &[Release], tables: &BTreeMap<&str, Columns>, mode: Tables) -> Result<()> {
-    for (class, columns) in tables {
-        let (path, text) = (path(class), text(releases, columns));
+fn emit(releases: &[Release], tables: &BTreeMap<&str, KeyTable>, mode: Tables) -> Result<()> {
+    for (class, table) in tables {
+        let (path, text) = (path(class), text(releases, table));
         if mode == Tables::Write {
             std::fs::write(&path, text).with_context(|| format!("cannot write {}", path.display()))?;
             continue;
         }
-        let present = std::fs::read_to_string(&path).unwrap_or_default();
-        let differing = present.lines().zip(text.lines()).find(|(present, made)| present != made);
-        if present != text {
+        let current = std::fs::read_to_string(&path).unwrap_or_default();
+        let differing = current.lines().zip(text.lines()).find(|(current, generated)| current != generated);
+        if current != text {
             bail!("{class}.txt differs from the jars; run `cargo xtask keys` (first difference: {differing:?})");
         }
     }
@@ -110,19 +110,19 @@ fn emit(releases: &[Release], tables: &BTreeMap<&str, Columns>, mode: Tables) ->
 }
 
 /// Dumps a release's keys in two different environments. A default that differs between them is marked `computed`.
-fn dump(release: &Release) -> Result<Vec<(&'static str, String, Cell)>> {
+fn dump(release: &Release) -> Result<Vec<(&'static str, String, KeyDefinition)>> {
     let first = dump_in(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
     let second = dump_in(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
     ensure!(first.keys().eq(second.keys()), "the keys depend on the machine");
-    let cell = |((class, key), (kind, default)): ((&'static str, String), Cell)| {
+    let definition = |((class, key), (kind, default)): ((&'static str, String), KeyDefinition)| {
         let is_computed = second.get(&(class, key.clone())).is_none_or(|other| other.1 != default);
         let is_computed = is_computed || ADDRESSES.contains(&key.as_str());
         (class, key, (kind, if is_computed { "computed".to_owned() } else { default }))
     };
-    Ok(first.into_iter().map(cell).collect())
+    Ok(first.into_iter().map(definition).collect())
 }
 
-fn dump_in(release: &Release, home: &str, options: &[&str]) -> Result<BTreeMap<(&'static str, String), Cell>> {
+fn dump_in(release: &Release, home: &str, options: &[&str]) -> Result<BTreeMap<(&'static str, String), KeyDefinition>> {
     let user_home = format!("-Duser.home=/{home}");
     let mut java = release.java("KeyDump", &[options, &[user_home.as_str()]].concat())?;
     java.env("ROCKETMQ_HOME", format!("/{home}/rocketmq")).env("NAMESRV_ADDR", format!("{home}:1"));
@@ -130,14 +130,14 @@ fn dump_in(release: &Release, home: &str, options: &[&str]) -> Result<BTreeMap<(
         let json = if class.artifact == "proxy" { "json:" } else { "" };
         java.args(class.java.iter().map(|java| format!("{json}org.apache.rocketmq.{java}")));
     }
-    String::from_utf8(process::output(&mut java)?)?.lines().map(dumped).collect()
+    String::from_utf8(process::output(&mut java)?)?.lines().map(parse_dump_line).collect()
 }
 
-fn dumped(line: &str) -> Result<((&'static str, String), Cell)> {
+fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)> {
     let fields: Vec<&str> = line.split('\t').collect();
     let [java, key, kind, default] = fields[..] else { bail!("the key dump printed: {line}") };
     let java = java.trim_start_matches("org.apache.rocketmq.");
-    let class = CLASSES.iter().find(|class| class.java.contains(&java)).context("the key dump names another class")?;
+    let class = CLASSES.iter().find(|class| class.java.contains(&java)).context("the key dump names an unknown class")?;
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
 
@@ -146,14 +146,14 @@ fn carry_over(
     class: &str,
     releases: &[Release],
     is_kept: impl Fn(&Release) -> bool,
-    columns: &mut Columns,
+    table: &mut KeyTable,
 ) -> Result<()> {
     for line in std::fs::read_to_string(path(class))?.lines() {
         let fields: Vec<&str> = line.split('\t').collect();
         let [key, kind, versions, default] = fields[..] else { bail!("{class}.txt: {line}") };
         for number in range(releases, versions)?.filter(|number| is_kept(&releases[*number])) {
-            let cell = (kind.to_owned(), default.to_owned());
-            columns.entry(key.to_owned()).or_default().insert(number, cell);
+            let definition = (kind.to_owned(), default.to_owned());
+            table.entry(key.to_owned()).or_default().insert(number, definition);
         }
     }
     Ok(())
@@ -161,8 +161,8 @@ fn carry_over(
 
 fn range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<usize>> {
     let number = |version: &str| {
-        let found = releases.iter().position(|release| release.version == version);
-        found.with_context(|| format!("no release {version}"))
+        let index = releases.iter().position(|release| release.version == version);
+        index.with_context(|| format!("no release {version}"))
     };
     let (first, last) = text.split_once("..").unwrap_or((text, text));
     let first = if first.is_empty() { 0 } else { number(first)? };
@@ -171,11 +171,11 @@ fn range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<us
 }
 
 /// Formats one line per key and range of versions in which its type and default stay the same.
-fn text(releases: &[Release], columns: &Columns) -> String {
+fn text(releases: &[Release], table: &KeyTable) -> String {
     let mut lines = Vec::new();
-    for (key, cells) in columns {
-        let cells: Vec<(usize, &Cell)> = cells.iter().map(|(number, cell)| (*number, cell)).collect();
-        for run in cells.chunk_by(|(a, cell), (b, next)| a + 1 == *b && cell == next) {
+    for (key, definitions) in table {
+        let definitions: Vec<(usize, &KeyDefinition)> = definitions.iter().map(|(number, definition)| (*number, definition)).collect();
+        for run in definitions.chunk_by(|(a, definition), (b, next)| a + 1 == *b && definition == next) {
             let ((first, (kind, default)), (last, _)) = (run[0], run[run.len() - 1]);
             lines.push(format!("{key}\t{kind}\t{}\t{default}\n", range_text(releases, first, last)));
         }

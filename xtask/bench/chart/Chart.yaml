@@ -1,6 +1,6 @@
 apiVersion: v2
 name: rocketmq
-description: What `cargo xtask bench` gives Helm to render; written for the measurement, not for use
+description: The chart that `cargo xtask bench` renders with Helm. For benchmarks only
 type: application
 version: 0.1.0
 appVersion: 4.9.7

@@ -1,4 +1,4 @@
-# The same cluster as the default one of rmq: three name servers, one broker group of three, a console, a toolbox.
+# Like the default cluster of rmq: three name servers, one group of three brokers, a console and a toolbox.
 clusterName: DefaultCluster
 image: {registry: "", repository: apache/rocketmq, tag: 4.9.7, pullPolicy: IfNotPresent, pullSecrets: []}
 timezone: UTC
@@ -24,5 +24,5 @@ console:
   port: 8080
 toolbox: {enabled: true}
 metrics: {enabled: true, port: 5557}
-# So many small ConfigMaps more: the measurement sets it so that both sides make equally many objects.
+# The number of additional small ConfigMaps. The benchmark sets it so that Helm and rmq render equally many objects.
 extraConfigs: 0

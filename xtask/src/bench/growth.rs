@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use super::measure::{self, Subject};
 use super::millis;
-use super::scale::{MOST_GROWTH, SPAWNS, file, row};
+use super::scale::{MAX_GROWTH, SPAWNS, file, row};
 use crate::support::build::{self, Profile};
 
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
@@ -34,31 +34,31 @@ pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, and peak memory in MB", "a quarter", "all", "ratio");
     let mut is_met = true;
-    for (number, (name, size, words, input)) in CASES.into_iter().enumerate() {
+    for (number, (name, size, arguments, input)) in CASES.into_iter().enumerate() {
         let subject = |objects: usize| -> Result<Subject> {
             let (rmq, paths) = (rmq.clone(), input(&format!("growth-{number}-{objects}"), objects)?);
             let call = move || {
                 let mut command = Command::new(&rmq);
-                command.args(words).args(&paths);
+                command.args(arguments).args(&paths);
                 command
             };
             Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
         };
         let subjects = [subject(size / 4)?, subject(size)?];
-        let samples = measure::in_turns(&subjects, SPAWNS)?;
-        let [few, many] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= row(name, &format!("{few:>8.1} {many:>8.1}"), many / few, MOST_GROWTH);
+        let samples = measure::interleaved(&subjects, SPAWNS)?;
+        let [small_value, large_value] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &= print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let [few, many] =
+        let [small_value, large_value] =
             subjects.map(|subject| measure::peak_memory(&(subject.call)()).map(|bytes| bytes as f64 / 1e6));
-        let (few, many) = (few?, many?);
-        is_met &= row("  memory", &format!("{few:>8.1} {many:>8.1}"), many / few, MOST_GROWTH);
+        let (small_value, large_value) = (small_value?, large_value?);
+        is_met &= print_row("  memory", &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
     }
     Ok(is_met)
 }
 
 fn write(name: &str, count: usize, piece: impl Fn(usize) -> String) -> Result<Vec<PathBuf>> {
-    Ok(vec![file(name, &(0..count).map(piece).collect::<String>())?])
+    Ok(vec![write_input(name, &(0..count).map(piece).collect::<String>())?])
 }
 
 fn accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {
@@ -74,7 +74,7 @@ fn topics(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     let topic =
         |index| format!(r#""t{index}":{{"topicName":"t{index}","perm":6,"readQueueNums":8,"writeQueueNums":8}}"#);
     let topics: Vec<String> = (0..count).map(topic).collect();
-    Ok(vec![file(name, &format!("{{\"topicConfigTable\":{{{}}}}}", topics.join(",\n")))?])
+    Ok(vec![write_input(name, &format!("{{\"topicConfigTable\":{{{}}}}}", topics.join(",\n")))?])
 }
 
 /// ConfigMaps with two findings each, of which a comment suppresses one.

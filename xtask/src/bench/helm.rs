@@ -5,15 +5,15 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use crate::prerequisites::{self, Need};
+use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 use crate::support::build;
 use crate::tools::go::{self, Compiler};
 
 /// Returns Helm in this version, built with the default compiler flags.
 pub fn program(module: &str) -> Result<PathBuf> {
-    prerequisites::demand(&[Need::Go])?;
-    go::installed("helm", module, Compiler::Default)
+    prerequisites::require(&[Prerequisite::Go])?;
+    go::ensure_installed("helm", module, Compiler::Default)
 }
 
 /// Returns a `helm template` command for the benchmark chart, with `extra` additional objects.

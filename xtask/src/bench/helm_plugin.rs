@@ -13,11 +13,11 @@ use crate::support::build::{self, Profile};
 use crate::tools::go::HELM;
 
 /// The size budget in bytes. Helm compiles the module on first use, which takes longer for a larger module.
-const LARGEST: u64 = 3_000_000;
+const MAX_SIZE: u64 = 3_000_000;
 /// The CPU budget of the first invocation after installation.
-const LONGEST_COLD: Duration = Duration::from_secs(2);
+const MAX_COLD_CPU: Duration = Duration::from_secs(2);
 /// The CPU budget of later invocations, as a multiple of `helm version`.
-const MOST_OVER_VERSION: f64 = 2.5;
+const MAX_RATIO_TO_VERSION: f64 = 2.5;
 
 const COLD_CALLS: usize = 5;
 const WARM_CALLS: usize = 41;
@@ -32,30 +32,30 @@ pub fn print() -> Result<bool> {
     std::fs::create_dir_all(&plugins)?;
     copy(&package, &plugins.join("rmq-wasm"))?;
 
-    let calls = Calls { helm, home };
+    let isolated = IsolatedHelm { helm, home };
     let mut cold = Vec::new();
     for _ in 0..COLD_CALLS {
-        let _ = std::fs::remove_dir_all(calls.home.join("cache"));
-        cold.push(measure::cpu_of(&mut calls.call(&["rmq-wasm", "render"]))?);
+        let _ = std::fs::remove_dir_all(isolated.home.join("cache"));
+        cold.push(measure::cpu_of(&mut isolated.call(&["rmq-wasm", "render"]))?);
     }
     cold.sort();
     let cold = cold.get(COLD_CALLS / 2).copied().unwrap_or_default();
-    let subjects = [calls.clone().subject(&["rmq-wasm", "render"]), calls.subject(&["version"])];
-    let samples = measure::in_turns(&subjects, WARM_CALLS)?;
+    let subjects = [isolated.clone().subject(&["rmq-wasm", "render"]), isolated.subject(&["version"])];
+    let samples = measure::interleaved(&subjects, WARM_CALLS)?;
     let [warm, version] =
         [0, 1].map(|index: usize| samples.get(index).map_or(Duration::ZERO, measure::Samples::median));
     let ratio = warm.as_secs_f64() / version.as_secs_f64();
     let size = std::fs::metadata(package.join("plugin.wasm"))?.len();
     let rows = [
-        ("plugin.wasm, bytes", size.to_string(), LARGEST.to_string(), size <= LARGEST),
-        ("first call, ms", ms(cold), ms(LONGEST_COLD), cold <= LONGEST_COLD),
+        ("plugin.wasm, bytes", size.to_string(), MAX_SIZE.to_string(), size <= MAX_SIZE),
+        ("first call, ms", ms(cold), ms(MAX_COLD_CPU), cold <= MAX_COLD_CPU),
         ("later calls, ms", ms(warm), String::new(), true),
         ("helm version, ms", ms(version), String::new(), true),
         (
             "later calls / helm version",
             format!("{ratio:.2}"),
-            MOST_OVER_VERSION.to_string(),
-            ratio <= MOST_OVER_VERSION,
+            MAX_RATIO_TO_VERSION.to_string(),
+            ratio <= MAX_RATIO_TO_VERSION,
         ),
     ];
     println!("\n{:<28} {:>10}   at most", "Helm 4, medians of CPU", "measured");
@@ -71,12 +71,12 @@ fn ms(time: Duration) -> String {
 
 /// Helm with isolated data, config and cache directories.
 #[derive(Clone)]
-struct Calls {
+struct IsolatedHelm {
     helm: PathBuf,
     home: PathBuf,
 }
 
-impl Calls {
+impl IsolatedHelm {
     fn call(&self, args: &[&str]) -> Command {
         let mut command = Command::new(&self.helm);
         command.args(args).env("HELM_DATA_HOME", self.home.join("data"));

@@ -17,7 +17,7 @@ use crate::tools::go::{self, Compiler, KUBECONFORM};
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 const CLUSTERS: usize = 2000;
 const SPAWNS: usize = 5;
-const MOST_GROWTH: f64 = 4.4;
+const MAX_GROWTH: f64 = 4.4;
 /// The Go module that contains the Kubernetes `OpenAPI` specification.
 const KUBERNETES: &str = "k8s.io/kubernetes@v1.35.6";
 const KINDS: [(&str, &str); 3] = [
@@ -28,62 +28,62 @@ const KINDS: [(&str, &str); 3] = [
 
 /// Prints the measurements, and returns whether `rmq` uses less CPU than kubeconform and scales linearly.
 pub fn print() -> Result<bool> {
-    let folder = build::target().join("bench").join("lint");
-    fs::create_dir_all(&folder)?;
-    let file = folder.join("clusters.yaml");
-    let one = |number| {
+    let dir = build::target().join("bench").join("lint");
+    fs::create_dir_all(&dir)?;
+    let file = dir.join("clusters.yaml");
+    let in_namespace = |number| {
         CLUSTER
             .replace("namespace: shop", &format!("namespace: shop{number}"))
             .replace(".shop.", &format!(".shop{number}."))
     };
-    let quarter = folder.join("quarter.yaml");
+    let quarter = dir.join("quarter.yaml");
     for (file, count) in [(&file, CLUSTERS), (&quarter, CLUSTERS / 4)] {
-        fs::write(file, (0..count).map(one).collect::<Vec<_>>().join("---\n"))?;
+        fs::write(file, (0..count).map(in_namespace).collect::<Vec<_>>().join("---\n"))?;
     }
-    let (rmq, judge) =
-        (build::native("rmq", Profile::Dist)?, go::installed("kubeconform", KUBECONFORM, Compiler::Default)?);
-    let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", schemas(&folder)?.display());
+    let (rmq, kubeconform) =
+        (build::native("rmq", Profile::Dist)?, go::ensure_installed("kubeconform", KUBECONFORM, Compiler::Default)?);
+    let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", schemas(&dir)?.display());
     let subjects = [
         subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
         subject("a quarter", rmq, vec!["lint".to_owned()], &quarter),
-        subject("kubeconform", judge, vec!["-schema-location".to_owned(), schemas], &file),
+        subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
-    let samples = measure::in_turns(&subjects, SPAWNS)?;
-    let [own, quarter, other] =
+    let samples = measure::interleaved(&subjects, SPAWNS)?;
+    let [rmq_ms, quarter, other] =
         [0, 1, 2].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-    println!("\nCPU in ms for 5 MB of manifests: rmq lint {own:.0}, kubeconform {other:.0}, ratio {:.2}", own / other);
-    println!("four times the clusters take {:.2} times as long, at most {MOST_GROWTH}", own / quarter);
-    Ok(own < other && own / quarter <= MOST_GROWTH)
+    println!("\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {other:.0}, ratio {:.2}", rmq_ms / other);
+    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH}", rmq_ms / quarter);
+    Ok(rmq_ms < other && rmq_ms / quarter <= MAX_GROWTH)
 }
 
-fn subject(name: &str, program: PathBuf, words: Vec<String>, file: &Path) -> Subject {
+fn subject(name: &str, program: PathBuf, arguments: Vec<String>, file: &Path) -> Subject {
     let file = file.to_owned();
     let call = move || {
         let mut command = Command::new(&program);
-        command.args(&words).arg(&file);
+        command.args(&arguments).arg(&file);
         command
     };
     Subject { name: name.to_owned(), objects: CLUSTERS * 5, call: Box::new(call) }
 }
 
 /// Writes a JSON Schema for each kind, including all definitions that it references.
-fn schemas(folder: &Path) -> Result<PathBuf> {
+fn schemas(dir: &Path) -> Result<PathBuf> {
     let file = go::module(KUBERNETES)?.join("api/openapi-spec/swagger.json");
     let all: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;
     for (name, root) in KINDS {
-        let (mut needed, mut open) = (BTreeMap::new(), vec![root.to_owned()]);
-        while let Some(next) = open.pop() {
+        let (mut needed, mut pending) = (BTreeMap::new(), vec![root.to_owned()]);
+        while let Some(next) = pending.pop() {
             // Quantities and ports can be numbers or strings, but the specification declares them as strings.
-            let is_either = ["IntOrString", "Quantity"].iter().any(|end| next.ends_with(end));
-            let definition = if is_either { &Value::Bool(true) } else { &all["definitions"][&next] };
+            let is_int_or_string = ["IntOrString", "Quantity"].iter().any(|end| next.ends_with(end));
+            let definition = if is_int_or_string { &Value::Bool(true) } else { &all["definitions"][&next] };
             let text = definition.to_string();
             let inner =
                 text.split("\"#/definitions/").skip(1).filter_map(|rest| rest.split('"').next().map(str::to_owned));
-            open.extend(inner.filter(|name| !needed.contains_key(name) && *name != next));
+            pending.extend(inner.filter(|name| !needed.contains_key(name) && *name != next));
             needed.insert(next, definition.clone());
         }
         let schema = json!({"$ref": format!("#/definitions/{root}"), "definitions": needed});
-        fs::write(folder.join(format!("{name}.json")), schema.to_string())?;
+        fs::write(dir.join(format!("{name}.json")), schema.to_string())?;
     }
-    Ok(folder.to_owned())
+    Ok(dir.to_owned())
 }

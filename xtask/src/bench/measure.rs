@@ -30,14 +30,14 @@ impl Samples {
     }
 
     /// Returns the sample at a quantile between 0 and 1: 0.5 is the median.
-    pub fn quantile(&self, part: f64) -> Duration {
+    pub fn quantile(&self, fraction: f64) -> Duration {
         #[expect(
             clippy::cast_possible_truncation,
             clippy::cast_sign_loss,
             clippy::cast_precision_loss,
             reason = "a small index"
         )]
-        let index = ((self.0.len().saturating_sub(1)) as f64 * part).round() as usize;
+        let index = ((self.0.len().saturating_sub(1)) as f64 * fraction).round() as usize;
         self.0.get(index).copied().unwrap_or_default()
     }
 
@@ -47,7 +47,7 @@ impl Samples {
 }
 
 /// Runs each subject `spawns` times, round-robin, and returns the samples in the order of the subjects.
-pub fn in_turns(subjects: &[Subject], spawns: usize) -> Result<Vec<Samples>> {
+pub fn interleaved(subjects: &[Subject], spawns: usize) -> Result<Vec<Samples>> {
     const WARM_UP: usize = 3;
     let mut samples = vec![Vec::new(); subjects.len()];
     for round in 0..spawns + WARM_UP {
@@ -86,19 +86,19 @@ fn duration(time: TimeVal) -> Duration {
 
 /// The internal flag with which xtask runs itself. The kernel reports one peak for all children of a process, so each
 /// measurement needs a new parent.
-pub const MEMORY: &str = "--peak-memory";
+pub const PEAK_MEMORY_FLAG: &str = "--peak-memory";
 
 /// Returns the peak resident memory of a command, in bytes.
 pub fn peak_memory(command: &Command) -> Result<u64> {
     let mut measuring = Command::new(std::env::current_exe()?);
-    measuring.args(["bench", MEMORY]).arg(command.get_program()).args(command.get_args());
+    measuring.args(["bench", PEAK_MEMORY_FLAG]).arg(command.get_program()).args(command.get_args());
     let printed = String::from_utf8(crate::process::output(&mut measuring)?)?;
     Ok(printed.trim().parse()?)
 }
 
 /// Runs a program and prints its peak resident memory, in bytes.
-pub fn print_peak_memory(words: &[String]) -> Result<()> {
-    let (program, args) = words.split_first().context("no program")?;
+pub fn print_peak_memory(arguments: &[String]) -> Result<()> {
+    let (program, args) = arguments.split_first().context("no program")?;
     // Without a real `fork`, the kernel counts the parent's memory towards the child's peak. Setting a uid makes Rust
     // use `fork`.
     cpu_of(Command::new(program).args(args).uid(getuid().as_raw()))?;
@@ -114,12 +114,12 @@ mod tests {
     #[test]
     fn quantiles_are_samples() {
         let samples = Samples::new([5, 1, 4, 2, 3].map(Duration::from_millis).to_vec());
-        let millis = [0.0, 0.5, 0.9, 1.0].map(|part| samples.quantile(part).as_millis());
+        let millis = [0.0, 0.5, 0.9, 1.0].map(|fraction| samples.quantile(fraction).as_millis());
         assert_eq!(millis, [1, 3, 5, 5]);
     }
 
     #[test]
-    fn work_costs_more_than_none() {
+    fn longer_loop_uses_more_cpu() {
         let loops = |count: u32| {
             move || {
                 let mut shell = Command::new("sh");
@@ -128,7 +128,7 @@ mod tests {
             }
         };
         let subject = |count: u32| Subject { name: count.to_string(), objects: 0, call: Box::new(loops(count)) };
-        let samples = in_turns(&[subject(1), subject(100_000)], 3).unwrap();
+        let samples = interleaved(&[subject(1), subject(100_000)], 3).unwrap();
         assert!(samples[1].median() > samples[0].median() * 2, "{samples:?}");
     }
 }

@@ -25,20 +25,20 @@ use measure::{Samples, Subject};
 /// The default number of runs of each program.
 const SPAWNS: usize = 101;
 /// The minimum ratio of Helm's CPU time to that of `rmq render`.
-const LEAST_OVER_HELM: f64 = 20.0;
+const MIN_HELM_RATIO: f64 = 20.0;
 /// The minimum ratio of Helm's CPU time to that of `kubectl-rmq render`, which starts a sandbox.
-const LEAST_OVER_HELM_IN_SANDBOX: f64 = 10.0;
+const MIN_HELM_RATIO_SANDBOXED: f64 = 10.0;
 /// The maximum ratio of the CPU time of `rmq render` to that of an empty process.
-const MOST_OVER_EMPTY: f64 = 2.2;
+const MAX_RATIO_TO_EMPTY: f64 = 2.2;
 
 /// Builds the programs and prints the measurements. Fails if a budget is missed.
 pub fn run(args: &[String]) -> Result<()> {
     let spawns = match args {
-        [word, rest @ ..] if word == measure::MEMORY => return measure::print_peak_memory(rest),
-        [flag] if flag == "--page" => return page::print().and_then(verdict),
-        [flag] if flag == "--lint" => return lint::print().and_then(verdict),
-        [flag] if flag == "--growth" => return growth::print().and_then(verdict),
-        [flag] if flag == "--plan" => return plan::print().and_then(verdict),
+        [status, rest @ ..] if status == measure::PEAK_MEMORY_FLAG => return measure::print_peak_memory(rest),
+        [flag] if flag == "--page" => return page::print().and_then(ensure_met),
+        [flag] if flag == "--lint" => return lint::print().and_then(ensure_met),
+        [flag] if flag == "--growth" => return growth::print().and_then(ensure_met),
+        [flag] if flag == "--plan" => return plan::print().and_then(ensure_met),
         [flag] if flag == "--cluster" => return e2e::prove(&["gaps-beside-stock"]),
         [] => SPAWNS,
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
@@ -46,23 +46,23 @@ pub fn run(args: &[String]) -> Result<()> {
     };
     let is_quick = cpu(spawns)?;
     streams::check_fairness()?;
-    let is_streaming = streams::print()?;
+    let is_post_render_met = streams::print()?;
     let is_linear = scale::print()? & growth::print()? & plan::print()?;
-    let is_light = lint::print()?;
+    let is_lint_met = lint::print()?;
     println!();
     size::print()?;
-    let is_ready = helm_plugin::print()?;
-    verdict(is_quick && is_streaming && is_linear && is_light && is_ready)
+    let is_plugin_met = helm_plugin::print()?;
+    ensure_met(is_quick && is_post_render_met && is_linear && is_lint_met && is_plugin_met)
 }
 
-fn verdict(is_met: bool) -> Result<()> {
+fn ensure_met(is_met: bool) -> Result<()> {
     if is_met { Ok(()) } else { bail!("a budget is missed") }
 }
 
 fn cpu(spawns: usize) -> Result<bool> {
     let subjects = Programs::build()?.subjects()?;
-    let samples = measure::in_turns(&subjects, spawns)?;
-    println!("\nCPU (user + system) of a whole process in ms, {spawns} spawns each, in turns");
+    let samples = measure::interleaved(&subjects, spawns)?;
+    println!("\nCPU (user + system) of a whole process in ms, {spawns} runs each, interleaved");
     println!("{:<26} {:>8} {:>9} {:>9} {:>9}", "", "objects", "median", "p10", "p90");
     for (Subject { name, objects, .. }, samples) in subjects.iter().zip(&samples) {
         let [median, low, high] = [0.5, 0.1, 0.9].map(|part| millis(samples.quantile(part)));
@@ -71,7 +71,7 @@ fn cpu(spawns: usize) -> Result<bool> {
     println!();
     let is_fair = subjects.iter().skip(2).all(|subject| subject.objects == subjects[2].objects);
     if !is_fair {
-        println!("the sides make different numbers of objects: the ratios with Helm prove nothing\n");
+        println!("rmq and Helm render different numbers of objects, so the ratios are not comparable\n");
     }
     Ok(budgets(&samples) && is_fair)
 }
@@ -136,9 +136,9 @@ fn budgets(samples: &[Samples]) -> bool {
     // The baseline is the dynamically linked empty process. A static one, like `rmq`, costs a quarter of that.
     let [empty, _, _, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
     let rows = [
-        ("rmq / empty process", rmq / empty, "at most", MOST_OVER_EMPTY, rmq / empty <= MOST_OVER_EMPTY),
-        ("Helm 3 / rmq", helm_3 / rmq, "at least", LEAST_OVER_HELM, helm_3 / rmq >= LEAST_OVER_HELM),
-        ("Helm 4 / rmq", helm_4 / rmq, "at least", LEAST_OVER_HELM, helm_4 / rmq >= LEAST_OVER_HELM),
+        ("rmq / empty process", rmq / empty, "at most", MAX_RATIO_TO_EMPTY, rmq / empty <= MAX_RATIO_TO_EMPTY),
+        ("Helm 3 / rmq", helm_3 / rmq, "at least", MIN_HELM_RATIO, helm_3 / rmq >= MIN_HELM_RATIO),
+        ("Helm 4 / rmq", helm_4 / rmq, "at least", MIN_HELM_RATIO, helm_4 / rmq >= MIN_HELM_RATIO),
         in_sandbox("Helm 3 / kubectl-rmq", helm_3 / launcher),
         in_sandbox("Helm 4 / kubectl-rmq", helm_4 / launcher),
     ];
@@ -150,7 +150,7 @@ fn budgets(samples: &[Samples]) -> bool {
 }
 
 fn in_sandbox(name: &'static str, ratio: f64) -> (&'static str, f64, &'static str, f64, bool) {
-    (name, ratio, "at least", LEAST_OVER_HELM_IN_SANDBOX, ratio >= LEAST_OVER_HELM_IN_SANDBOX)
+    (name, ratio, "at least", MIN_HELM_RATIO_SANDBOXED, ratio >= MIN_HELM_RATIO_SANDBOXED)
 }
 
 fn millis(time: Duration) -> f64 {

@@ -6,28 +6,28 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
 use super::size::gzip;
-use crate::prerequisites::{self, Need, chromium};
+use crate::prerequisites::{self, Prerequisite, chromium};
 use crate::support::build::Profile;
 use crate::support::npm;
 use crate::{process, web};
 
 /// The budgets of the first load in compressed bytes: for WebAssembly, and for all other files together.
-const MOST_WASM: usize = 650_000;
-const MOST_ELSE: usize = 250_000;
+const MAX_WASM_BYTES: usize = 650_000;
+const MAX_OTHER_BYTES: usize = 250_000;
 /// The maximum latency from keystroke to preview, as a multiple of the latency with an echo worker.
-const MOST_OVER_ECHO: [(&str, f64); 2] = [("default cluster", 2.0), ("100 broker groups", 6.0)];
+const MAX_RATIO_TO_ECHO: [(&str, f64); 2] = [("default cluster", 2.0), ("100 broker groups", 6.0)];
 
 /// The output of tests/page/bench.mjs.
 #[derive(Debug, Deserialize)]
-struct Measured {
+struct Measurements {
     chromium: String,
-    typing: Vec<Typing>,
-    cold: Cold,
+    typing: Vec<TypingLatency>,
+    cold: ColdLoad,
 }
 
 /// A page load with an empty browser cache.
 #[derive(Debug, Deserialize)]
-struct Cold {
+struct ColdLoad {
     milliseconds: f64,
     /// The files that the browser requested.
     loaded: Vec<PathBuf>,
@@ -36,7 +36,7 @@ struct Cold {
 /// Latencies from keystroke to preview, in milliseconds.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Typing {
+struct TypingLatency {
     name: String,
     keys: usize,
     p50: f64,
@@ -47,37 +47,37 @@ struct Typing {
 
 /// Builds the web UI, prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
-    prerequisites::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Chromium])?;
+    prerequisites::require(&[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm, Prerequisite::Chromium])?;
     let built = web::build(Profile::Dist)?;
     let measured = measure(&built.site)?;
     let is_small = sizes(&built.site, &measured.cold.loaded)?;
-    println!("\nfrom a key to the panel that shows its result, in ms, Chromium {}, in turns", measured.chromium);
+    println!("\nlatency from keystroke to preview in ms, Chromium {}, interleaved", measured.chromium);
     println!("{:<20} {:>6} {:>8} {:>8} {:>10} {:>10} {:>7}", "", "keys", "p50", "p95", "echo p50", "echo p95", "ratio");
     let mut is_quick = true;
-    for (typing, (name, most)) in measured.typing.iter().zip(MOST_OVER_ECHO) {
+    for (typing, (name, budget)) in measured.typing.iter().zip(MAX_RATIO_TO_ECHO) {
         let ratio = typing.p95 / typing.echo_p95;
-        is_quick &= ratio <= most && typing.name == name;
+        is_quick &= ratio <= budget && typing.name == name;
         println!(
-            "{:<20} {:>6} {:>8.1} {:>8.1} {:>10.1} {:>10.1} {ratio:>7.2}  budget at most {most}: {}",
+            "{:<20} {:>6} {:>8.1} {:>8.1} {:>10.1} {:>10.1} {ratio:>7.2}  budget at most {budget}: {}",
             typing.name,
             typing.keys,
             typing.p50,
             typing.p95,
             typing.echo_p50,
             typing.echo_p95,
-            word(ratio <= most)
+            status(ratio <= budget)
         );
     }
     println!("first preview of a new profile from loopback: {:.0} ms (median of 5)", measured.cold.milliseconds);
     Ok(is_small && is_quick)
 }
 
-fn measure(site: &Path) -> Result<Measured> {
+fn measure(site: &Path) -> Result<Measurements> {
     let script = process::project_root().join("tests/page/bench.mjs");
     let mut node = npm::node(&[]);
     node.arg(script).arg("--chromium").arg(chromium::program()?).arg("--site").arg(site);
     let printed = process::output(&mut node)?;
-    serde_json::from_slice(&printed).context("bench.mjs printed something else")
+    serde_json::from_slice(&printed).context("cannot parse the output of bench.mjs")
 }
 
 fn sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
@@ -87,14 +87,14 @@ fn sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
         let path = site.join(file);
         let (raw, packed) = (std::fs::metadata(&path)?.len(), gzip(&path)?);
         println!("{:<40} {raw:>12} {packed:>12}", file.display());
-        *(if path.extension().is_some_and(|ending| ending == "wasm") { &mut wasm } else { &mut other }) += packed;
+        *(if path.extension().is_some_and(|suffix| suffix == "wasm") { &mut wasm } else { &mut other }) += packed;
     }
-    println!("wasm, gzip -9: {wasm} bytes, budget at most {MOST_WASM}: {}", word(wasm <= MOST_WASM));
-    ensure!(wasm > 0 && other > 0, "the browser loaded no module or nothing else");
-    println!("everything else: {other} bytes, budget at most {MOST_ELSE}: {}", word(other <= MOST_ELSE));
-    Ok(wasm <= MOST_WASM && other <= MOST_ELSE)
+    println!("wasm, gzip -9: {wasm} bytes, budget at most {MAX_WASM_BYTES}: {}", status(wasm <= MAX_WASM_BYTES));
+    ensure!(wasm > 0 && other > 0, "expected the browser to load both WebAssembly and other files");
+    println!("everything else: {other} bytes, budget at most {MAX_OTHER_BYTES}: {}", status(other <= MAX_OTHER_BYTES));
+    Ok(wasm <= MAX_WASM_BYTES && other <= MAX_OTHER_BYTES)
 }
 
-fn word(is_met: bool) -> &'static str {
+fn status(is_met: bool) -> &'static str {
     if is_met { "met" } else { "MISSED" }
 }

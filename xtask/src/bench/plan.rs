@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use super::measure::{self, Subject};
 use super::millis;
-use super::scale::{MOST_GROWTH, SPAWNS, file, row, stored_brokers};
+use super::scale::{MAX_GROWTH, SPAWNS, file, row, stored_brokers};
 use crate::process;
 use crate::support::build::{self, Profile};
 
@@ -15,7 +15,7 @@ use crate::support::build::{self, Profile};
 const SIZE: usize = 10 << 20;
 
 /// The maximum peak memory per byte of input.
-const MOST_MEMORY: f64 = 15.0;
+const MAX_MEMORY_RATIO: f64 = 15.0;
 
 /// The name of an input, and a function that returns its old and new manifests for a number of broker workloads.
 type Case = (&'static str, fn(&Path, usize) -> Result<[String; 2]>);
@@ -34,8 +34,8 @@ pub fn print() -> Result<bool> {
         let subject = |objects: usize| -> Result<(Subject, usize)> {
             let [old, new] = input(&rmq, objects)?;
             let files = [
-                file(&format!("plan-{number}-{objects}-old"), &old)?,
-                file(&format!("plan-{number}-{objects}-new"), &new)?,
+                write_input(&format!("plan-{number}-{objects}-old"), &old)?,
+                write_input(&format!("plan-{number}-{objects}-new"), &new)?,
             ];
             let rmq = rmq.clone();
             let call = move || {
@@ -47,12 +47,12 @@ pub fn print() -> Result<bool> {
         };
         let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
         let memory = measure::peak_memory(&(large.call)())?;
-        let samples = measure::in_turns(&[small, large], SPAWNS)?;
-        let [few, many] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= row(name, &format!("{few:>8.1} {many:>8.1}"), many / few, MOST_GROWTH);
+        let samples = measure::interleaved(&[small, large], SPAWNS)?;
+        let [small_value, large_value] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &= print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = memory as f64 / bytes as f64;
-        is_met &= row("  peak memory / input", &format!("{:>14} MB", memory / 1_000_000), ratio, MOST_MEMORY);
+        is_met &= print_row("  peak memory / input", &format!("{:>14} MB", memory / 1_000_000), ratio, MAX_MEMORY_RATIO);
     }
     Ok(is_met)
 }

@@ -13,12 +13,12 @@ use crate::support::build::{self, Profile};
 
 /// The two input sizes. Four times as many objects may take slightly more than four times the CPU.
 const OBJECTS: [usize; 2] = [500, 2000];
-pub(super) const MOST_GROWTH: f64 = 4.4;
+pub(super) const MAX_GROWTH: f64 = 4.4;
 pub(super) const SPAWNS: usize = 5;
 
 /// The size in bytes of the list in the memory benchmark. Peak memory is limited to a multiple of it.
-const LIST: usize = 60 << 20;
-const MOST_MEMORY: f64 = 2.0;
+const LIST_BYTES: usize = 60 << 20;
+const MAX_MEMORY_RATIO: f64 = 2.0;
 
 /// A row's name, a function that generates an input of a given size, and the arguments before the file name.
 type Case = (&'static str, fn(usize) -> String, &'static [&'static str]);
@@ -36,44 +36,44 @@ pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECTS[0], OBJECTS[1], "ratio");
     let mut is_met = true;
-    for (number, (name, input, words)) in CASES.into_iter().enumerate() {
+    for (number, (name, input, arguments)) in CASES.into_iter().enumerate() {
         let call = |objects: usize| -> Result<Subject> {
-            let file = file(&format!("{number}-{objects}"), &input(objects))?;
+            let file = write_input(&format!("{number}-{objects}"), &input(objects))?;
             let rmq = rmq.clone();
             let call = move || {
                 let mut command = Command::new(&rmq);
-                command.args(words).arg(&file);
+                command.args(arguments).arg(&file);
                 command
             };
             Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
         };
-        let samples = measure::in_turns(&[call(OBJECTS[0])?, call(OBJECTS[1])?], SPAWNS)?;
-        let [few, many] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= row(name, &format!("{few:>8.1} {many:>8.1}"), many / few, MOST_GROWTH);
+        let samples = measure::interleaved(&[call(OBJECTS[0])?, call(OBJECTS[1])?], SPAWNS)?;
+        let [small_value, large_value] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &= print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
     }
     Ok(memory(&rmq)? && is_met)
 }
 
 fn memory(rmq: &Path) -> Result<bool> {
     let cluster = format!("apiVersion: {API_VERSION}\nkind: {KIND}\nmetadata: {{name: mq}}\n");
-    let list = format!("{cluster}---\napiVersion: v1\nkind: ConfigMap\ndata: [{}]\n", "1, ".repeat(LIST / 3));
+    let list = format!("{cluster}---\napiVersion: v1\nkind: ConfigMap\ndata: [{}]\n", "1, ".repeat(LIST_BYTES / 3));
     let mut command = Command::new(rmq);
-    command.arg("post-render").arg(file("list", &list)?);
+    command.arg("post-render").arg(write_input("list", &list)?);
     #[expect(clippy::cast_precision_loss, reason = "megabytes")]
     let ratio = measure::peak_memory(&command)? as f64 / list.len() as f64;
-    Ok(row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MOST_MEMORY))
+    Ok(print_row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MAX_MEMORY_RATIO))
 }
 
-pub(super) fn row(name: &str, measured: &str, ratio: f64, most: f64) -> bool {
-    let word = if ratio <= most { "met" } else { "MISSED" };
-    println!("{name:<34} {measured} {ratio:>7.2}  budget at most {most}: {word}");
-    ratio <= most
+pub(super) fn print_row(name: &str, measured: &str, ratio: f64, budget: f64) -> bool {
+    let status = if ratio <= budget { "met" } else { "MISSED" };
+    println!("{name:<34} {measured} {ratio:>7.2}  budget at most {budget}: {status}");
+    ratio <= budget
 }
 
-pub(super) fn file(name: &str, text: &str) -> Result<PathBuf> {
-    let folder = build::target().join("bench").join("scale");
-    std::fs::create_dir_all(&folder)?;
-    let path = folder.join(name);
+pub(super) fn write_input(name: &str, text: &str) -> Result<PathBuf> {
+    let dir = build::target().join("bench").join("scale");
+    std::fs::create_dir_all(&dir)?;
+    let path = dir.join(name);
     std::fs::write(&path, text).with_context(|| path.display().to_string())?;
     Ok(path)
 }

@@ -15,7 +15,7 @@ use crate::tools::go::{self, Compiler};
 /// The number of documents in each input.
 const DOCUMENTS: usize = 1280;
 /// In the mixed input, every n-th document is a workload that gets edited.
-const FEW: usize = 20;
+const WORKLOAD_INTERVAL: usize = 20;
 /// kustomize runs fewer times, because each run takes seconds.
 const KUSTOMIZE_SPAWNS: usize = 3;
 const SPAWNS: usize = 21;
@@ -33,45 +33,45 @@ struct Case {
 
 enum Budget {
     /// The maximum ratio of the CPU time of `rmq` to that of `cat`.
-    OverCat(f64),
+    MaxRatioToCat(f64),
     /// The minimum ratio of the CPU time of kustomize to that of `rmq`.
-    UnderKustomize(f64),
+    MinKustomizeRatio(f64),
 }
 
 const CASES: [Case; 4] = [
-    Case { name: "nothing ours", push: push_configuration, budget: Budget::OverCat(3.0) },
-    Case { name: "definitions of others", push: push_definition, budget: Budget::OverCat(3.0) },
-    Case { name: "5 % of the documents edited", push: push_either, budget: Budget::UnderKustomize(60.0) },
-    Case { name: "all documents edited", push: push_workload, budget: Budget::UnderKustomize(8.0) },
+    Case { name: "unrelated ConfigMaps", push: push_config_map, budget: Budget::MaxRatioToCat(3.0) },
+    Case { name: "third-party CRDs", push: push_crd, budget: Budget::MaxRatioToCat(3.0) },
+    Case { name: "5 % of the documents edited", push: push_mixed, budget: Budget::MinKustomizeRatio(60.0) },
+    Case { name: "all documents edited", push: push_workload, budget: Budget::MinKustomizeRatio(8.0) },
 ];
 
 /// The maximum peak memory per byte of input, after subtracting the memory of an empty process.
-const MOST_MEMORY: f64 = 2.0;
+const MAX_MEMORY_RATIO: f64 = 2.0;
 
 /// Prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     let empty = build::native("empty", Profile::Dist)?;
-    let kustomize = go::installed("kustomize", go::KUSTOMIZE, Compiler::Default)?;
-    println!("\npost-render of a stream of about 5 MB, CPU of a whole process, medians");
+    let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, Compiler::Default)?;
+    println!("\npost-render of about 5 MB of manifests, CPU of a whole process, medians");
     println!("{:<30} {:>9} {:>9} {:>9}  {:>8} {:>7}", "", "rmq ms", "peer ms", "ratio", "budget", "");
     let mut is_met = true;
     for case in &CASES {
-        let folder = case.prepare()?;
-        is_met &= case.cpu(&rmq, &kustomize, &folder)?;
-        is_met &= case.memory(&rmq, &empty, &folder)?;
+        let dir = case.prepare()?;
+        is_met &= case.cpu(&rmq, &kustomize, &dir)?;
+        is_met &= case.memory(&rmq, &empty, &dir)?;
     }
     Ok(is_met)
 }
 
 impl Case {
     fn prepare(&self) -> Result<PathBuf> {
-        let folder = build::target().join("bench").join(self.name.replace([' ', '%'], "-"));
-        std::fs::create_dir_all(&folder)?;
-        std::fs::write(folder.join("in.yaml"), self.stream())?;
-        std::fs::write(folder.join("config.yaml"), CONFIG)?;
-        std::fs::write(folder.join("kustomization.yaml"), KUSTOMIZATION)?;
-        Ok(folder)
+        let dir = build::target().join("bench").join(self.name.replace([' ', '%'], "-"));
+        std::fs::create_dir_all(&dir)?;
+        std::fs::write(dir.join("in.yaml"), self.stream())?;
+        std::fs::write(dir.join("config.yaml"), CONFIG)?;
+        std::fs::write(dir.join("kustomization.yaml"), KUSTOMIZATION)?;
+        Ok(dir)
     }
 
     fn stream(&self) -> String {
@@ -83,70 +83,70 @@ impl Case {
         out
     }
 
-    fn post_render(&self, rmq: &Path, folder: &Path) -> Command {
+    fn post_render(&self, rmq: &Path, dir: &Path) -> Command {
         let mut command = Command::new(rmq);
-        command.arg("post-render").arg(folder.join("in.yaml"));
-        if matches!(self.budget, Budget::UnderKustomize(_)) {
-            command.arg("--config").arg(folder.join("config.yaml"));
+        command.arg("post-render").arg(dir.join("in.yaml"));
+        if matches!(self.budget, Budget::MinKustomizeRatio(_)) {
+            command.arg("--config").arg(dir.join("config.yaml"));
         }
         command
     }
 
-    fn cpu(&self, rmq: &Path, kustomize: &Path, folder: &Path) -> Result<bool> {
-        let ours = subject(&self.post_render(rmq, folder));
+    fn cpu(&self, rmq: &Path, kustomize: &Path, dir: &Path) -> Result<bool> {
+        let ours = subject(&self.post_render(rmq, dir));
         let (peer, spawns) = match self.budget {
-            Budget::OverCat(_) => {
+            Budget::MaxRatioToCat(_) => {
                 let mut cat = Command::new("cat");
-                cat.arg(folder.join("in.yaml"));
+                cat.arg(dir.join("in.yaml"));
                 (cat, SPAWNS)
             }
-            Budget::UnderKustomize(_) => {
+            Budget::MinKustomizeRatio(_) => {
                 let mut build = Command::new(kustomize);
-                build.arg("build").arg(folder);
+                build.arg("build").arg(dir);
                 (build, KUSTOMIZE_SPAWNS)
             }
         };
-        let samples = measure::in_turns(&[ours, subject(&peer)], spawns)?;
+        let samples = measure::interleaved(&[ours, subject(&peer)], spawns)?;
         let [ours, peer] = [millis(samples[0].median()), millis(samples[1].median())];
         let (ratio, budget, is_met) = match self.budget {
-            Budget::OverCat(most) => (ours / peer, format!("<= {most}"), ours / peer <= most),
-            Budget::UnderKustomize(least) => (peer / ours, format!(">= {least}"), peer / ours >= least),
+            Budget::MaxRatioToCat(maximum) => (ours / peer, format!("<= {maximum}"), ours / peer <= maximum),
+            Budget::MinKustomizeRatio(minimum) => (peer / ours, format!(">= {minimum}"), peer / ours >= minimum),
         };
-        let word = if is_met { "met" } else { "MISSED" };
-        println!("{:<30} {ours:>9.2} {peer:>9.2} {ratio:>9.2}  {budget:>8} {word:>7}", self.name);
+        let status = if is_met { "met" } else { "MISSED" };
+        println!("{:<30} {ours:>9.2} {peer:>9.2} {ratio:>9.2}  {budget:>8} {status:>7}", self.name);
         Ok(is_met)
     }
 
-    fn memory(&self, rmq: &Path, empty: &Path, folder: &Path) -> Result<bool> {
-        let size = std::fs::metadata(folder.join("in.yaml"))?.len();
-        let ours = measure::peak_memory(&self.post_render(rmq, folder))?;
+    fn memory(&self, rmq: &Path, empty: &Path, dir: &Path) -> Result<bool> {
+        let size = std::fs::metadata(dir.join("in.yaml"))?.len();
+        let ours = measure::peak_memory(&self.post_render(rmq, dir))?;
         let base = measure::peak_memory(&Command::new(empty))?;
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = ours.saturating_sub(base) as f64 / size as f64;
-        let is_met = ratio <= MOST_MEMORY;
-        let word = if is_met { "met" } else { "MISSED" };
-        println!("{:<30} {:>9} {:>9} {ratio:>9.2}  {:>8} {word:>7}", "  memory / input", "", "", "<= 2");
+        let is_met = ratio <= MAX_MEMORY_RATIO;
+        let status = if is_met { "met" } else { "MISSED" };
+        println!("{:<30} {:>9} {:>9} {ratio:>9.2}  {:>8} {status:>7}", "  memory / input", "", "", "<= 2");
         Ok(is_met)
     }
 }
 
 fn subject(command: &Command) -> Subject {
-    let words: Vec<_> = std::iter::once(command.get_program()).chain(command.get_args()).map(Into::into).collect();
+    let arguments: Vec<_> = std::iter::once(command.get_program()).chain(command.get_args()).map(Into::into).collect();
     let call = move || -> Command {
-        let words: &[std::ffi::OsString] = &words;
-        let mut command = Command::new(&words[0]);
-        command.args(&words[1..]);
+        let arguments: &[std::ffi::OsString] = &arguments;
+        let mut command = Command::new(&arguments[0]);
+        command.args(&arguments[1..]);
         command
     };
     Subject { name: String::new(), objects: 0, call: Box::new(call) }
 }
 
-fn push_either(out: &mut String, index: usize) {
-    if index.is_multiple_of(FEW) { push_workload(out, index) } else { push_configuration(out, index) }
+fn push_mixed(out: &mut String, index: usize) {
+    if index.is_multiple_of(WORKLOAD_INTERVAL) { push_workload(out, index) } else { push_config_map(out, index) }
 }
 
 /// Appends a CRD with text from real charts that a quick search for RocketMQ can mistake for a match.
-fn push_definition(out: &mut String, index: usize) {
+fn push_crd(out: &mut String, index: usize) {
     let _ = write!(
         out,
         "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: part{index}.shop.example\nspec:\n  \
@@ -187,7 +187,7 @@ fn push_workload(out: &mut String, index: usize) {
     );
 }
 
-fn push_configuration(out: &mut String, index: usize) {
+fn push_config_map(out: &mut String, index: usize) {
     let _ = write!(out, "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: cfg-{index}\n  namespace: shop\ndata:\n");
     for key in 0..19 {
         let _ = write!(
@@ -201,9 +201,9 @@ fn push_configuration(out: &mut String, index: usize) {
 /// Fails unless `rmq` does the same work as kustomize: it must rewrite every image of every workload.
 pub fn check_fairness() -> Result<()> {
     let case = &CASES[3];
-    let folder = case.prepare()?;
+    let dir = case.prepare()?;
     let rmq = build::native("rmq", Profile::Dist)?;
-    let ours = process::output(&mut case.post_render(&rmq, &folder))?;
+    let ours = process::output(&mut case.post_render(&rmq, &dir))?;
     let text = String::from_utf8(ours).context("not text")?;
     let changed = text.matches("image: mirror.example/nginx:1.27").count();
     ensure!(changed == DOCUMENTS * 5, "rmq changed {changed} images of {}", DOCUMENTS * 5);

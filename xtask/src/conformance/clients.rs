@@ -3,14 +3,14 @@
 use anyhow::Result;
 
 use crate::support::build::{self, Profile};
-use crate::tools::clients::{BY_PROXY, POSITIONS, REMOTING, built};
+use crate::tools::clients::{VIA_PROXY, LOCATIONS, REMOTING, build_client};
 
 /// Clusters with external access: a name, the `rmq` arguments, and the client languages to test. They cover advertised
 /// host names in each mode, advertised IP addresses, and proxies.
 pub const CLUSTERS: [(&str, &str, &[&str]); 9] = [
     ("three-nodes", "-f examples/three-nodes.yaml", REMOTING),
     ("by-address", "-f examples/by-address.yaml", REMOTING),
-    ("proxies", "-f examples/proxies.yaml", BY_PROXY),
+    ("proxies", "-f examples/proxies.yaml", VIA_PROXY),
     ("load-balancers", "-f examples/load-balancers.yaml", &["java", "java-grpc"]),
     ("accounts", "-f examples/accounts.yaml", &["java", "java-grpc", "python"]),
     ("host-network", "-f examples/host-network.yaml --set broker.groups=2", &["java"]),
@@ -37,8 +37,8 @@ pub fn run() -> Result<()> {
     let mut count = 0;
     for (_, arguments, languages) in CLUSTERS {
         for language in languages {
-            for position in POSITIONS {
-                built(&rmq, arguments, position, language)?;
+            for location in LOCATIONS {
+                build_client(&rmq, arguments, location, language)?;
                 count += 1;
             }
         }

@@ -43,17 +43,17 @@ struct Count {
 pub fn run() -> Result<()> {
     rocketmq::check_time_zones()?;
     let program = build::native("rmq", Profile::Dev)?;
-    let folder = build::target().join("config-reader");
-    if folder.is_dir() {
-        std::fs::remove_dir_all(&folder)?;
+    let dir = build::target().join("config-reader");
+    if dir.is_dir() {
+        std::fs::remove_dir_all(&dir)?;
     }
     let mut never_read: BTreeSet<String> = stress()?.settings.into_keys().collect();
     for version in VERSIONS {
         let mut cases = examples()?;
-        let stress = stress()?.of_version(version)?;
+        let stress = stress()?.for_version(version)?;
         never_read.retain(|key| !stress.settings.contains_key(key));
         cases.push(stress);
-        let read = read_version(&program, &folder.join(version), version, &cases);
+        let read = read_version(&program, &dir.join(version), version, &cases);
         let Count { files, keys } = read.with_context(|| format!("the config of RocketMQ {version}"))?;
         println!("    {version}: {} values, {files} files, {keys} keys read as they are written", cases.len());
     }
@@ -61,14 +61,14 @@ pub fn run() -> Result<()> {
     Ok(())
 }
 
-fn read_version(program: &Path, folder: &Path, version: &str, cases: &[Case]) -> Result<Count> {
+fn read_version(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Result<Count> {
     let mut written: BTreeMap<&str, BTreeMap<PathBuf, (&Case, usize)>> = BTreeMap::new();
     for case in cases {
-        let roles = rendered(program, version, case).with_context(|| case.name.clone())?;
+        let roles = render_configs(program, version, case).with_context(|| case.name.clone())?;
         for (role, files) in roles {
-            std::fs::create_dir_all(folder.join(role))?;
+            std::fs::create_dir_all(dir.join(role))?;
             for (name, text) in files {
-                let path = folder.join(role).join(format!("{}-{name}", case.name));
+                let path = dir.join(role).join(format!("{}-{name}", case.name));
                 std::fs::write(&path, &text)?;
                 written.entry(role).or_default().insert(path, (case, text.lines().count()));
             }
@@ -80,10 +80,10 @@ fn read_version(program: &Path, folder: &Path, version: &str, cases: &[Case]) ->
         let findings = rocketmq::read_configs(version, role, &paths)?;
         rocketmq::check_all_read(&findings)?;
         for (path, (case, lines)) in files {
-            let of_file: Vec<&Finding> = findings.iter().filter(|finding| finding.file == *path).collect();
-            ensure!(of_file.len() == *lines, "{}: {lines} lines, {} keys", path.display(), of_file.len());
+            let in_file: Vec<&Finding> = findings.iter().filter(|finding| finding.file == *path).collect();
+            ensure!(in_file.len() == *lines, "{}: {lines} lines, {} keys", path.display(), in_file.len());
             if *role == "broker" {
-                check_settings(case, &of_file).with_context(|| path.display().to_string())?;
+                check_settings(case, &in_file).with_context(|| path.display().to_string())?;
             }
         }
         count.files += files.len();
@@ -107,19 +107,19 @@ impl Case {
     fn read(path: &Path) -> Result<Self> {
         let values = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
         let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let settings = settings(&values).with_context(|| format!("cannot understand {}", path.display()))?;
+        let settings = settings(&values).with_context(|| format!("cannot parse {}", path.display()))?;
         Ok(Self { name, values, settings })
     }
 
     /// Removes the settings that this RocketMQ version does not have.
-    fn of_version(mut self, version: &str) -> Result<Self> {
+    fn for_version(mut self, version: &str) -> Result<Self> {
         let parsed = Version::parse(version).context("no version")?;
         let table = keys::for_version(parsed).table().with_context(|| format!("no key table for {version}"))?;
         let unknown: Vec<String> =
             self.settings.keys().filter(|key| table.broker_key(key).is_none()).cloned().collect();
         let path = |key: &String| FieldPath::root().key("broker").key("config").key(key.as_str());
         let changes: Vec<Change> = unknown.iter().map(|key| Change::Remove(path(key))).collect();
-        self.values = edit::edited(&self.values, &changes).map_err(|why| anyhow!("{}: {why}", self.name))?;
+        self.values = edit::edited(&self.values, &changes).map_err(|error| anyhow!("{}: {error}", self.name))?;
         self.settings.retain(|key, _| !unknown.contains(key));
         Ok(self)
     }
@@ -130,12 +130,12 @@ fn stress() -> Result<Case> {
 }
 
 fn examples() -> Result<Vec<Case>> {
-    let folder = process::project_root().join("examples");
-    let entries = std::fs::read_dir(&folder)?.collect::<Result<Vec<_>, _>>()?;
+    let dir = process::project_root().join("examples");
+    let entries = std::fs::read_dir(&dir)?.collect::<Result<Vec<_>, _>>()?;
     let mut paths: Vec<PathBuf> = entries.iter().map(std::fs::DirEntry::path).collect();
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
     paths.sort();
-    ensure!(!paths.is_empty(), "{} holds no values", folder.display());
+    ensure!(!paths.is_empty(), "{} has no values files", dir.display());
     paths.iter().map(|path| Case::read(path)).collect()
 }
 
@@ -163,35 +163,35 @@ fn text(value: &Value) -> Result<String> {
 const ROLES: [&str; 3] = ["broker", "controller", "namesrv"];
 
 /// Renders one case and returns its config files by role.
-fn rendered(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, Files>> {
+fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, Files>> {
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
     rmq.args(["--set", &format!("version={version}")]);
     // Older versions have no proxy or built-in metrics. Of the modes in the examples, RocketMQ 4 has only DLedger.
-    let monitoring = ["podMonitor", "alerts", "dashboard"].map(|part| format!("metrics.{part}.enabled=false"));
+    let monitoring = ["podMonitor", "alerts", "dashboard"].map(|feature| format!("metrics.{feature}.enabled=false"));
     rmq.args(["--set", "proxy.enabled=false", "--set", &monitoring.join(",")]);
     let version_number = Version::parse(version);
-    for (part, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
-        let has_it = version_number.is_some_and(|version| version >= oldest);
-        rmq.args((!has_it).then(|| ["--set".to_owned(), format!("{part}.enabled=false")]).into_iter().flatten());
+    for (feature, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
+        let is_supported = version_number.is_some_and(|version| version >= oldest);
+        rmq.args((!is_supported).then(|| ["--set".to_owned(), format!("{feature}.enabled=false")]).into_iter().flatten());
     }
     rmq.args(version.starts_with("4.").then_some(["--set", "mode=dledger"]).into_iter().flatten());
-    let output = process::filtered(&mut rmq, case.values.clone().into_bytes())?;
+    let output = process::output_with_input(&mut rmq, case.values.clone().into_bytes())?;
     let list: serde_json::Value = serde_json::from_slice(&output)?;
     let objects = list["items"].as_array().context("`rmq render -o json` prints no list")?;
     let mut roles: BTreeMap<&str, Files> = BTreeMap::new();
-    let mut wanted: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+    let mut referenced: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     for object in objects {
         let Some(role) = role(object) else { continue };
         match object["kind"].as_str() {
             Some("ConfigMap") => roles.entry(role).or_default().extend(config_files(object)?),
-            Some("StatefulSet") => wanted.entry(role).or_default().extend(file_names(object)?),
+            Some("StatefulSet") => referenced.entry(role).or_default().extend(file_names(object)?),
             _ => {}
         }
     }
     let found: BTreeMap<&str, BTreeSet<String>> =
         roles.iter().map(|(role, files)| (*role, files.keys().cloned().collect())).collect();
-    ensure!(found == wanted, "expected the files {wanted:?}, found {found:?}");
+    ensure!(found == referenced, "expected the files {referenced:?}, found {found:?}");
     ensure!(found.contains_key("broker") && found.contains_key("namesrv"), "files for {:?}", found.keys());
     Ok(roles)
 }
@@ -205,7 +205,7 @@ fn config_files(config_map: &serde_json::Value) -> Result<Files> {
     let data = config_map["data"].as_object().context("a ConfigMap without data")?;
     let is_config = |name: &str| Path::new(name).extension().is_some_and(|extension| extension == "conf");
     let texts = data.iter().filter(|(name, _)| is_config(name));
-    texts.map(|(name, text)| Ok((name.clone(), text.as_str().context("data that is no text")?.to_owned()))).collect()
+    texts.map(|(name, text)| Ok((name.clone(), text.as_str().context("ConfigMap data that is not a string")?.to_owned()))).collect()
 }
 
 /// Returns the names of the config files that the Pods of a StatefulSet start with.
@@ -236,16 +236,16 @@ mod tests {
     }
 
     #[test]
-    fn a_version_keeps_the_keys_that_it_knows() {
-        let old = case().of_version("4.9.3").unwrap();
+    fn keeps_only_the_keys_of_the_version() {
+        let old = case().for_version("4.9.3").unwrap();
         assert_eq!(old.settings.keys().collect::<Vec<_>>(), ["fileReservedTime", "regionId"]);
         assert_eq!(old.values, VALUES.replace("    metricsLabel: x\n", ""));
-        assert_eq!(case().of_version("5.1.4").unwrap().values, VALUES);
+        assert_eq!(case().for_version("5.1.4").unwrap().values, VALUES);
     }
 
     #[test]
-    fn a_setting_that_changed_on_the_way_is_found() {
-        let case = case().of_version("4.9.3").unwrap();
+    fn detects_an_altered_setting() {
+        let case = case().for_version("4.9.3").unwrap();
         let time = read("fileReservedTime", Verdict::Ok, "48");
         let region = read("regionId", Verdict::Ok, "a\\\\b");
         assert!(check_settings(&case, &[&time, &region]).is_ok());
@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn every_broker_needs_a_file_of_its_name() {
+    fn each_broker_has_its_own_file() {
         let object = |file: &str| {
             let container = serde_json::json!({"args": ["-c", format!("/etc/rocketmq/{file}")]});
             serde_json::json!({

@@ -38,7 +38,7 @@ type Requests = BTreeSet<String>;
 
 pub fn run() -> Result<()> {
     let rmq = build::native("rmq", Profile::Dev)?;
-    let root = build::new_folder("import-acl")?;
+    let root = build::new_dir("import-acl")?;
     let accounts = accounts()?;
     let requests = requests(&accounts);
     fs::write(root.join("requests"), &requests)?;
@@ -89,8 +89,8 @@ fn accounts() -> Result<String> {
         ("defaultTopicPerm: SUB, defaultGroupPerm", "groupPerms", "billing"),
         ("defaultTopicPerm: SUB, defaultGroupPerm", "topicPerms", "%RETRY%billing"),
     ];
-    let words = ["", "DENY", "PUB", "SUB", "PUB|SUB", "ANY"];
-    let pairs = words.iter().flat_map(|default| words.iter().map(move |named| (default, named)));
+    let permissions = ["", "DENY", "PUB", "SUB", "PUB|SUB", "ANY"];
+    let pairs = permissions.iter().flat_map(|default| permissions.iter().map(move |named| (default, named)));
     let cases = pairs.flat_map(|pair| kinds.iter().flat_map(move |kind| [(pair, kind, false), (pair, kind, true)]));
     for (number, ((default, named), (key, list, resource), admin)) in cases.enumerate() {
         let rule = if named.is_empty() { String::new() } else { format!("'{resource}={named}'") };

@@ -32,24 +32,24 @@ const COMPLETIONS: &[(&[&str], &[&str])] = &[
 pub fn run() -> Result<()> {
     let native = build::native("rmq", Profile::Dev)?;
     println!("    kubectl-rmq is {}", native.display());
-    let place = Place::make(&native, &native)?;
-    place.write_completion()?;
-    check(&place)?;
+    let fixture = Fixture::new(&native, &native)?;
+    fixture.write_completion()?;
+    check(&fixture)?;
     let package = dist::unpacked("kubectl-rmq", Profile::Dev, "kubectl-plugin")?;
-    println!("    kubectl-rmq is what the archive holds, in {}", package.display());
-    let place = Place::make(&native, &package.join("kubectl-rmq"))?;
-    symlink(package.join("completion/kubectl_complete-rmq"), place.folder.join("kubectl_complete-rmq"))?;
-    whole(&place, &package)?;
-    check(&place)?;
-    broken(&native, &package)
+    println!("    kubectl-rmq is from the archive, extracted to {}", package.display());
+    let fixture = Fixture::new(&native, &package.join("kubectl-rmq"))?;
+    symlink(package.join("completion/kubectl_complete-rmq"), fixture.dir.join("kubectl_complete-rmq"))?;
+    check_archive(&fixture, &package)?;
+    check(&fixture)?;
+    check_missing_module(&native, &package)
 }
 
 /// The archive must contain the licence, and the completion scripts that its own program prints.
-fn whole(place: &Place, package: &Path) -> Result<()> {
+fn check_archive(fixture: &Fixture, package: &Path) -> Result<()> {
     let licence = std::fs::read(process::project_root().join("LICENSE"))?;
-    ensure!(std::fs::read(package.join("LICENSE"))? == licence, "another licence is in the archive");
+    ensure!(std::fs::read(package.join("LICENSE"))? == licence, "the archive's LICENSE differs from the project's");
     for (shell, name) in dist::COMPLETIONS {
-        let printed = place.kubectl(&["rmq", "completion", shell], Path::new("/dev/null"))?;
+        let printed = fixture.kubectl(&["rmq", "completion", shell], Path::new("/dev/null"))?;
         let script = std::fs::read(package.join("completion").join(name)).with_context(|| format!("no {name}"))?;
         let is_same = printed.status.success() && printed.stdout == script;
         ensure!(is_same, "completion/{name} is not what kubectl rmq completion {shell} prints");
@@ -58,55 +58,55 @@ fn whole(place: &Place, package: &Path) -> Result<()> {
 }
 
 /// Rendering must fail without the module. Otherwise the earlier checks did not run the launcher.
-fn broken(native: &Path, package: &Path) -> Result<()> {
-    let place = Place::make(native, &package.join("kubectl-rmq"))?;
+fn check_missing_module(native: &Path, package: &Path) -> Result<()> {
+    let fixture = Fixture::new(native, &package.join("kubectl-rmq"))?;
     std::fs::remove_file(package.join(launcher::MODULE))?;
-    let found = place.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
-    let said = String::from_utf8_lossy(&found.stderr);
-    let is_right = found.status.code() == Some(2) && found.stdout.is_empty() && said.contains("rmq.cwasm is missing");
-    ensure!(is_right, "kubectl rmq without rmq.cwasm: {}\n{said}", found.status);
+    let actual = fixture.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
+    let stderr = String::from_utf8_lossy(&actual.stderr);
+    let is_expected = actual.status.code() == Some(2) && actual.stdout.is_empty() && stderr.contains("rmq.cwasm is missing");
+    ensure!(is_expected, "kubectl rmq without rmq.cwasm: {}\n{stderr}", actual.status);
     Ok(())
 }
 
-fn check(place: &Place) -> Result<()> {
-    same_bytes(place)?;
-    same_ends(place)?;
-    completion(place)?;
+fn check(fixture: &Fixture) -> Result<()> {
+    check_examples(fixture)?;
+    check_errors_and_help(fixture)?;
+    check_completion(fixture)?;
     // The same commands must fail once each file is removed. Otherwise another program handled them.
-    place.remove("kubectl_complete-rmq")?;
-    ensure!(place.offered(&["rmq", "ren"])?.is_empty(), "kubectl completes without kubectl_complete-rmq");
-    place.remove("kubectl-rmq")?;
-    let without = place.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
+    fixture.remove("kubectl_complete-rmq")?;
+    ensure!(fixture.completions(&["rmq", "ren"])?.is_empty(), "kubectl completes without kubectl_complete-rmq");
+    fixture.remove("kubectl-rmq")?;
+    let without = fixture.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
     ensure!(!without.status.success() && without.stdout.is_empty(), "kubectl renders without kubectl-rmq");
     Ok(())
 }
 
 /// A directory at the front of the PATH, with kubectl, the plugin and its completion script.
-struct Place {
-    folder: PathBuf,
+struct Fixture {
+    dir: PathBuf,
     /// The native program, which the plugin is compared with.
     rmq: PathBuf,
 }
 
-impl Place {
-    fn make(native: &Path, plugin: &Path) -> Result<Self> {
-        let folder = build::target().join("kubectl-plugin");
-        build::emptied(&folder)?;
-        symlink(kubernetes::build()?.join("kubectl"), folder.join("kubectl"))?;
-        symlink(plugin, folder.join("kubectl-rmq"))?;
-        Ok(Self { folder, rmq: native.to_owned() })
+impl Fixture {
+    fn new(native: &Path, plugin: &Path) -> Result<Self> {
+        let dir = build::target().join("kubectl-plugin");
+        build::recreate_dir(&dir)?;
+        symlink(kubernetes::build()?.join("kubectl"), dir.join("kubectl"))?;
+        symlink(plugin, dir.join("kubectl-rmq"))?;
+        Ok(Self { dir, rmq: native.to_owned() })
     }
 
     /// Installs the completion script as documented.
     fn write_completion(&self) -> Result<()> {
         let script = self.kubectl(&["rmq", "completion", "kubectl"], Path::new("/dev/null"))?;
-        let file = self.folder.join("kubectl_complete-rmq");
+        let file = self.dir.join("kubectl_complete-rmq");
         std::fs::write(&file, &script.stdout)?;
         Ok(std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o755))?)
     }
 
     fn remove(&self, name: &str) -> Result<()> {
-        std::fs::remove_file(self.folder.join(name)).with_context(|| format!("cannot remove {name}"))
+        std::fs::remove_file(self.dir.join(name)).with_context(|| format!("cannot remove {name}"))
     }
 
     fn kubectl(&self, args: &[&str], stdin: &Path) -> Result<Output> {
@@ -119,46 +119,46 @@ impl Place {
 
     /// Runs a program in the project root, with the fixture first on the PATH and an otherwise empty environment.
     fn call(&self, program: &Path, args: &[&str], stdin: &Path) -> Result<Output> {
-        let mut command = Command::new(if program.is_absolute() { program.into() } else { self.folder.join(program) });
-        command.args(args).env_clear().env("PATH", self.path()?).env("HOME", &self.folder);
+        let mut command = Command::new(if program.is_absolute() { program.into() } else { self.dir.join(program) });
+        command.args(args).env_clear().env("PATH", self.path()?).env("HOME", &self.dir);
         let stdin = std::fs::File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
         Ok(command.current_dir(process::project_root()).stdin(Stdio::from(stdin)).output()?)
     }
 
     fn path(&self) -> Result<OsString> {
         let path = std::env::var_os("PATH").unwrap_or_default();
-        let folders = std::iter::once(self.folder.clone()).chain(std::env::split_paths(&path));
-        std::env::join_paths(folders).context("a folder of the PATH has a colon")
+        let folders = std::iter::once(self.dir.clone()).chain(std::env::split_paths(&path));
+        std::env::join_paths(folders).context("a directory on the PATH contains a colon")
     }
 
     /// Returns the completions that bash offers after `kubectl` and these words.
-    fn offered(&self, words: &[&str]) -> Result<Vec<String>> {
+    fn completions(&self, words: &[&str]) -> Result<Vec<String>> {
         let script = process::project_root().join("tests/tools/kubectl/tab.sh");
         let mut bash = Command::new("bash");
         bash.args(["--norc", "--noprofile"]).arg(script).arg("kubectl").args(words);
-        bash.env_clear().env("PATH", self.path()?).env("HOME", &self.folder);
+        bash.env_clear().env("PATH", self.path()?).env("HOME", &self.dir);
         let output = String::from_utf8(process::output(&mut bash)?)?;
         Ok(output.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect())
     }
 }
 
 /// Every example must render the same bytes through kubectl, from a file and from stdin.
-fn same_bytes(place: &Place) -> Result<()> {
+fn check_examples(fixture: &Fixture) -> Result<()> {
     let mut examples = 0;
     for entry in std::fs::read_dir(process::project_root().join("examples"))? {
         let file = entry?.path();
         if file.extension().is_none_or(|extension| extension != "yaml") {
             continue;
         }
-        let name = file.to_str().context("a path that is no text")?;
+        let name = file.to_str().context("a path is not valid UTF-8")?;
         let (from_file, from_stdin) =
             (["render", "mq", "-n", "mq", "-f", name], ["render", "mq", "-n", "mq", "-f", "-"]);
-        let want = place.rmq(&from_file, Path::new("/dev/null"))?;
-        ensure!(want.status.success() && !want.stdout.is_empty(), "rmq does not render {name}");
+        let expected = fixture.rmq(&from_file, Path::new("/dev/null"))?;
+        ensure!(expected.status.success() && !expected.stdout.is_empty(), "rmq does not render {name}");
         for (args, stdin) in [(from_file, Path::new("/dev/null")), (from_stdin, &file)] {
-            let found = place.kubectl(&[&["rmq"], &args[..]].concat(), stdin)?;
-            ensure!(found.stdout == want.stdout, "kubectl rmq {} differs from rmq", args.join(" "));
-            ensure!(found.status == want.status, "kubectl rmq {}: {}", args.join(" "), found.status);
+            let actual = fixture.kubectl(&[&["rmq"], &args[..]].concat(), stdin)?;
+            ensure!(actual.stdout == expected.stdout, "kubectl rmq {} differs from rmq", args.join(" "));
+            ensure!(actual.status == expected.status, "kubectl rmq {}: {}", args.join(" "), actual.status);
         }
         examples += 1;
     }
@@ -167,32 +167,32 @@ fn same_bytes(place: &Place) -> Result<()> {
 }
 
 /// Errors must keep their exit code, and messages must call the program `kubectl rmq`.
-fn same_ends(place: &Place) -> Result<()> {
-    let nowhere = Path::new("/dev/null");
-    for (args, word) in [
+fn check_errors_and_help(fixture: &Fixture) -> Result<()> {
+    let no_input = Path::new("/dev/null");
+    for (args, message) in [
         (&["render", "--set", "broker.replicas=1"][..], "RMQ404"),
         (&["render", "-f", "nowhere.yaml"], "RMQ007"),
         (&["rendre"], "kubectl rmq"),
         (&["render", "--context", "a"], "never contacts a cluster"),
         (&["render", "--kubeconfig=a"], "never contacts a cluster"),
     ] {
-        let found = place.kubectl(&[&["rmq"], args].concat(), nowhere)?;
-        let said = String::from_utf8_lossy(&found.stderr);
-        let is_right = found.status.code() == Some(2) && found.stdout.is_empty() && said.contains(word);
-        ensure!(is_right, "kubectl rmq {}: {}\n{said}", args.join(" "), found.status);
+        let actual = fixture.kubectl(&[&["rmq"], args].concat(), no_input)?;
+        let stderr = String::from_utf8_lossy(&actual.stderr);
+        let is_expected = actual.status.code() == Some(2) && actual.stdout.is_empty() && stderr.contains(message);
+        ensure!(is_expected, "kubectl rmq {}: {}\n{stderr}", args.join(" "), actual.status);
     }
-    let help = place.kubectl(&["rmq", "render", "--help"], nowhere)?;
+    let help = fixture.kubectl(&["rmq", "render", "--help"], no_input)?;
     ensure!(String::from_utf8_lossy(&help.stdout).contains("Usage: kubectl rmq render"), "help names another program");
-    let list = place.kubectl(&["plugin", "list"], nowhere)?;
-    let said = String::from_utf8_lossy(&list.stderr);
-    ensure!(list.status.success() && !said.contains("warning"), "kubectl plugin list: {}\n{said}", list.status);
+    let list = fixture.kubectl(&["plugin", "list"], no_input)?;
+    let stderr = String::from_utf8_lossy(&list.stderr);
+    ensure!(list.status.success() && !stderr.contains("warning"), "kubectl plugin list: {}\n{stderr}", list.status);
     Ok(())
 }
 
-fn completion(place: &Place) -> Result<()> {
-    for (words, want) in COMPLETIONS {
-        let found = place.offered(words)?;
-        ensure!(found == *want, "kubectl {} offers {found:?} instead of {want:?}", words.join(" "));
+fn check_completion(fixture: &Fixture) -> Result<()> {
+    for (words, expected) in COMPLETIONS {
+        let actual = fixture.completions(words)?;
+        ensure!(actual == *expected, "kubectl {} offers {actual:?} instead of {expected:?}", words.join(" "));
     }
     Ok(())
 }

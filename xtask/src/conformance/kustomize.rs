@@ -20,112 +20,112 @@ const FLAGS: [&str; 3] = ["build", "--enable-alpha-plugins", "--enable-exec"];
 
 /// Checks the behaviour that docs/kustomize.md describes.
 pub fn run() -> Result<()> {
-    let place = Place::make()?;
-    examples_are_those_of_the_page(&place)?;
-    same_as_rendered(&place)?;
-    generator(&place)?;
-    files(&place)?;
-    hardened(&place)?;
-    failure(&place)?;
-    the_lines_of_the_page(&place)?;
+    let fixture = Fixture::new()?;
+    check_documented_examples(&fixture)?;
+    check_transformer(&fixture)?;
+    check_generator(&fixture)?;
+    check_fn_run(&fixture)?;
+    check_harden(&fixture)?;
+    check_failure(&fixture)?;
+    check_documented_commands(&fixture)?;
     // The same command must fail once `rmq` is removed. Otherwise another program expanded the cluster.
-    std::fs::remove_file(place.folder.join("bin/rmq"))?;
-    let without = place.kustomize(&[&FLAGS[..], &["transformer"]].concat())?;
+    std::fs::remove_file(fixture.dir.join("bin/rmq"))?;
+    let without = fixture.kustomize(&[&FLAGS[..], &["transformer"]].concat())?;
     ensure!(!without.status.success() && without.stdout.is_empty(), "kustomize expands a cluster without rmq");
     Ok(())
 }
 
 /// An isolated directory with the examples, and a `bin` with kustomize and `rmq`.
-struct Place {
-    folder: PathBuf,
+struct Fixture {
+    dir: PathBuf,
 }
 
-impl Place {
-    fn make() -> Result<Self> {
-        let folder = build::target().join("kustomize");
-        if folder.is_dir() {
-            std::fs::remove_dir_all(&folder)?;
+impl Fixture {
+    fn new() -> Result<Self> {
+        let dir = build::target().join("kustomize");
+        if dir.is_dir() {
+            std::fs::remove_dir_all(&dir)?;
         }
-        std::fs::create_dir_all(folder.join("bin"))?;
-        let kustomize = go::installed("kustomize", go::KUSTOMIZE, Compiler::Quick)?.canonicalize()?;
-        symlink(kustomize, folder.join("bin/kustomize"))?;
-        symlink(build::native("rmq", Profile::Dev)?.canonicalize()?, folder.join("bin/rmq"))?;
+        std::fs::create_dir_all(dir.join("bin"))?;
+        let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, Compiler::Unoptimised)?.canonicalize()?;
+        symlink(kustomize, dir.join("bin/kustomize"))?;
+        symlink(build::native("rmq", Profile::Dev)?.canonicalize()?, dir.join("bin/rmq"))?;
         for example in ["transformer", "generator"] {
             let from = process::project_root().join("packaging/krm").join(example);
-            std::fs::create_dir(folder.join(example))?;
+            std::fs::create_dir(dir.join(example))?;
             for entry in std::fs::read_dir(from)? {
                 let entry = entry?;
-                std::fs::copy(entry.path(), folder.join(example).join(entry.file_name()))?;
+                std::fs::copy(entry.path(), dir.join(example).join(entry.file_name()))?;
             }
         }
-        Ok(Self { folder })
+        Ok(Self { dir })
     }
 
     fn command(&self, program: &Path) -> Result<Command> {
         let mut command = Command::new(program);
-        let path = std::env::join_paths([self.folder.join("bin"), "/usr/bin".into(), "/bin".into()])?;
-        command.env_clear().env("PATH", path).env("HOME", &self.folder).current_dir(&self.folder);
+        let path = std::env::join_paths([self.dir.join("bin"), "/usr/bin".into(), "/bin".into()])?;
+        command.env_clear().env("PATH", path).env("HOME", &self.dir).current_dir(&self.dir);
         Ok(command)
     }
 
     fn kustomize(&self, args: &[&str]) -> Result<Output> {
-        Ok(self.command(&self.folder.join("bin/kustomize"))?.args(args).output()?)
+        Ok(self.command(&self.dir.join("bin/kustomize"))?.args(args).output()?)
     }
 
     /// Returns the output of `kustomize build` for a subdirectory.
-    fn built(&self, folder: &str) -> Result<String> {
-        said(&self.kustomize(&[&FLAGS[..], &[folder]].concat())?, folder)
+    fn build(&self, dir: &str) -> Result<String> {
+        successful_stdout(&self.kustomize(&[&FLAGS[..], &[dir]].concat())?, dir)
     }
 
     fn rmq(&self, args: &[&str]) -> Result<String> {
-        said(&self.command(&self.folder.join("bin/rmq"))?.args(args).output()?, &args.join(" "))
+        successful_stdout(&self.command(&self.dir.join("bin/rmq"))?.args(args).output()?, &args.join(" "))
     }
 
     /// Writes these files to a subdirectory.
-    fn with(&self, folder: &str, files: &[(&str, &str)]) -> Result<()> {
-        std::fs::create_dir_all(self.folder.join(folder))?;
+    fn write_files(&self, dir: &str, files: &[(&str, &str)]) -> Result<()> {
+        std::fs::create_dir_all(self.dir.join(dir))?;
         for (name, text) in files {
-            std::fs::write(self.folder.join(folder).join(name), text)?;
+            std::fs::write(self.dir.join(dir).join(name), text)?;
         }
         Ok(())
     }
 
     fn read(&self, file: &str) -> Result<String> {
-        std::fs::read_to_string(self.folder.join(file)).with_context(|| format!("cannot read {file}"))
+        std::fs::read_to_string(self.dir.join(file)).with_context(|| format!("cannot read {file}"))
     }
 
     /// Returns the contents of every file below a subdirectory.
-    fn all(&self, folder: &str) -> Result<BTreeMap<PathBuf, String>> {
-        let mut found = BTreeMap::new();
-        let mut open = vec![self.folder.join(folder)];
-        while let Some(next) = open.pop() {
+    fn all(&self, dir: &str) -> Result<BTreeMap<PathBuf, String>> {
+        let mut contents = BTreeMap::new();
+        let mut pending = vec![self.dir.join(dir)];
+        while let Some(next) = pending.pop() {
             for entry in std::fs::read_dir(next)? {
                 let path = entry?.path();
                 if path.is_dir() {
-                    open.push(path);
+                    pending.push(path);
                 } else {
-                    found.insert(path.clone(), std::fs::read_to_string(&path)?);
+                    contents.insert(path.clone(), std::fs::read_to_string(&path)?);
                 }
             }
         }
-        Ok(found)
+        Ok(contents)
     }
 }
 
-fn said(output: &Output, call: &str) -> Result<String> {
+fn successful_stdout(output: &Output, call: &str) -> Result<String> {
     let stderr = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "{call}: {}\n{stderr}", output.status);
     Ok(String::from_utf8(output.stdout.clone())?)
 }
 
 /// The documentation must show every file of the examples, apart from comments.
-fn examples_are_those_of_the_page(place: &Place) -> Result<()> {
+fn check_documented_examples(fixture: &Fixture) -> Result<()> {
     let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
-    let files: Vec<_> = place.all("transformer")?.into_iter().chain(place.all("generator")?).collect();
+    let files: Vec<_> = fixture.all("transformer")?.into_iter().chain(fixture.all("generator")?).collect();
     ensure!(files.len() == 5, "expected 5 files in packaging/krm, found {}", files.len());
     for (path, text) in files {
         let plain: String =
-            text.lines().filter(|line| !line.trim_start().starts_with('#')).map(|l| l.to_owned() + "\n").collect();
+            text.lines().filter(|line| !line.trim_start().starts_with('#')).map(|line| line.to_owned() + "\n").collect();
         let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;
         ensure!(page.contains(&format!("```yaml\n# {name}\n{plain}```\n")), "{PAGE} does not show {}", path.display());
     }
@@ -133,115 +133,115 @@ fn examples_are_those_of_the_page(place: &Place) -> Result<()> {
 }
 
 /// The transformer must yield the objects that `rmq render` prints, with the kustomization's prefix and namespace.
-fn same_as_rendered(place: &Place) -> Result<()> {
-    place.with("values", &[("values.yaml", "broker: {groups: 2}\nimage: {registry: 'registry.example:5000'}\n")])?;
-    let rendered = place.rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
-    place.with("rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
-    let (built, want) = (place.built("transformer")?, place.built("rendered")?);
-    ensure!(built == want, "the transformer gives other objects than rmq render: {}", place.folder.display());
-    ensure!(want.matches("\nkind: StatefulSet\n").count() == WORKLOADS, "rmq render gives no cluster");
+fn check_transformer(fixture: &Fixture) -> Result<()> {
+    fixture.write_files("values", &[("values.yaml", "broker: {groups: 2}\nimage: {registry: 'registry.example:5000'}\n")])?;
+    let rendered = fixture.rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
+    fixture.write_files("rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
+    let (built, expected) = (fixture.build("transformer")?, fixture.build("rendered")?);
+    ensure!(built == expected, "the transformer and rmq render produce different objects: {}", fixture.dir.display());
+    ensure!(expected.matches("\nkind: StatefulSet\n").count() == WORKLOADS, "rmq render printed the wrong number of StatefulSets");
     Ok(())
 }
 
 /// The generator must yield the same objects, and the documented problem with `namePrefix` must still exist.
-fn generator(place: &Place) -> Result<()> {
-    place.with("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
-    let rendered = place.rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
-    place.with("plain-rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
-    let built = place.built("generator")?;
-    ensure!(built == place.built("plain-rendered")?, "the generator gives other objects than rmq render");
-    let cluster = place.read("generator/cluster.yaml")?;
+fn check_generator(fixture: &Fixture) -> Result<()> {
+    fixture.write_files("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
+    let rendered = fixture.rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
+    fixture.write_files("plain-rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
+    let built = fixture.build("generator")?;
+    ensure!(built == fixture.build("plain-rendered")?, "the generator and rmq render produce different objects");
+    let cluster = fixture.read("generator/cluster.yaml")?;
     let prefixed = "namePrefix: x-\ngenerators: [cluster.yaml]\n";
-    place.with("prefixed", &[("cluster.yaml", &cluster), ("kustomization.yaml", prefixed)])?;
-    let wrong = place.built("prefixed")?;
-    let is_torn = wrong.contains("name: x-rocketmq-broker\n") && !wrong.contains("brokerName=x-rocketmq-broker");
-    ensure!(is_torn, "kustomize renames what a generator made as a whole: {PAGE} need not warn any more");
+    fixture.write_files("prefixed", &[("cluster.yaml", &cluster), ("kustomization.yaml", prefixed)])?;
+    let wrong = fixture.build("prefixed")?;
+    let is_inconsistent = wrong.contains("name: x-rocketmq-broker\n") && !wrong.contains("brokerName=x-rocketmq-broker");
+    ensure!(is_inconsistent, "kustomize renames generated objects consistently: remove the warning from {PAGE}");
     Ok(())
 }
 
 /// `kustomize fn run` must keep the cluster's file, write files for its objects, and be idempotent.
-fn files(place: &Place) -> Result<()> {
-    let foreign = "# kept\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: other # kept\n";
-    let cluster = place.read("generator/cluster.yaml")?;
-    place.with("files", &[("cluster.yaml", &cluster), ("other.yaml", foreign)])?;
-    let run = |results: &str| place.kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", results]);
-    place.with("results", &[])?;
-    said(&run("results")?, "fn run")?;
-    let once = place.all("files")?;
+fn check_fn_run(fixture: &Fixture) -> Result<()> {
+    let unrelated = "# kept\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: other # kept\n";
+    let cluster = fixture.read("generator/cluster.yaml")?;
+    fixture.write_files("files", &[("cluster.yaml", &cluster), ("other.yaml", unrelated)])?;
+    let run = |results: &str| fixture.kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", results]);
+    fixture.write_files("results", &[])?;
+    successful_stdout(&run("results")?, "fn run")?;
+    let once = fixture.all("files")?;
     ensure!(once.len() > 12, "kustomize wrote {} files", once.len());
-    ensure!(place.read("files/cluster.yaml")? == cluster, "the file of the cluster was changed");
-    ensure!(place.read("files/other.yaml")? == foreign, "the file of another was changed");
-    let results = place.read("results/results-0.yaml")?;
-    ensure!(results.contains("expanded: ") && results.contains("path: cluster.yaml"), "other results: {results}");
-    std::fs::write(place.folder.join("files/mq/statefulset_rocketmq-broker.yaml"), changed(&once)?)?;
-    said(&run("results")?, "fn run")?;
-    ensure!(place.all("files")? == once, "the second run gives other files");
+    ensure!(fixture.read("files/cluster.yaml")? == cluster, "the file of the cluster was changed");
+    ensure!(fixture.read("files/other.yaml")? == unrelated, "the unrelated file was changed");
+    let results = fixture.read("results/results-0.yaml")?;
+    ensure!(results.contains("expanded: ") && results.contains("path: cluster.yaml"), "unexpected results: {results}");
+    std::fs::write(fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"), with_stale_replicas(&once)?)?;
+    successful_stdout(&run("results")?, "fn run")?;
+    ensure!(fixture.all("files")? == once, "the second run changed the files");
     // A failed run must write only the results file.
-    place.with("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
-    let (before, failed) = (place.all("files")?, run("results")?);
-    ensure!(!failed.status.success() && place.all("files")? == before, "a failure writes files");
-    let results = place.read("results/results-0.yaml")?;
+    fixture.write_files("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
+    let (before, failed) = (fixture.all("files")?, run("results")?);
+    ensure!(!failed.status.success() && fixture.all("files")? == before, "a failure writes files");
+    let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("code: RMQ010") && results.contains("path: spec.broker.grops"), "no reason: {results}");
     Ok(())
 }
 
 /// Returns the first broker group's StatefulSet with a different replica count, as an earlier run might have left it.
-fn changed(files: &BTreeMap<PathBuf, String>) -> Result<String> {
-    let is_it = |path: &&PathBuf| path.ends_with("mq/statefulset_rocketmq-broker.yaml");
-    let path = files.keys().find(is_it).context("no file for the first broker group")?;
+fn with_stale_replicas(files: &BTreeMap<PathBuf, String>) -> Result<String> {
+    let is_broker = |path: &&PathBuf| path.ends_with("mq/statefulset_rocketmq-broker.yaml");
+    let path = files.keys().find(is_broker).context("no file for the first broker group")?;
     let text = files[path].replace("replicas: 3", "replicas: 5");
-    ensure!(text != files[path], "the first broker group has not 3 members");
+    ensure!(text != files[path], "the first broker group does not have 3 replicas");
     Ok(text)
 }
 
 /// With `harden: true`, the function must change a third-party chart exactly as `--harden` does.
-fn hardened(place: &Place) -> Result<()> {
+fn check_harden(fixture: &Fixture) -> Result<()> {
     let chart = std::fs::read_to_string(process::project_root().join("tests/data/streams/raft-chart.yaml"))?;
-    let config = place.read("transformer/post-render.yaml")?;
+    let config = fixture.read("transformer/post-render.yaml")?;
     let (head, _) = config.split_once("spec:").context("no spec in post-render.yaml")?;
     let config = format!("{head}spec: {{harden: true}}\n");
     let function = "resources: [chart.yaml]\ntransformers: [post-render.yaml]\n";
-    place.with("harden", &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", function)])?;
-    let piped = place.rmq(&["post-render", "--harden", "-q", "harden/chart.yaml"])?;
-    place.with("piped", &[("chart.yaml", &piped), ("kustomization.yaml", "resources: [chart.yaml]\n")])?;
-    let objects = |folder: &str| -> Result<Vec<String>> {
+    fixture.write_files("harden", &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", function)])?;
+    let piped = fixture.rmq(&["post-render", "--harden", "-q", "harden/chart.yaml"])?;
+    fixture.write_files("piped", &[("chart.yaml", &piped), ("kustomization.yaml", "resources: [chart.yaml]\n")])?;
+    let objects = |dir: &str| -> Result<Vec<String>> {
         let mut objects: Vec<String> =
-            place.built(folder)?.split("---\n").map(|object| object.trim().to_owned()).collect();
+            fixture.build(dir)?.split("---\n").map(|object| object.trim().to_owned()).collect();
         // New objects come last in a ResourceList, but directly after their workload in multi-document YAML.
         objects.sort();
         Ok(objects)
     };
     let built = objects("harden")?;
-    ensure!(built == objects("piped")?, "the function hardens otherwise than --harden: {}", place.folder.display());
+    ensure!(built == objects("piped")?, "the function and --harden produce different objects: {}", fixture.dir.display());
     ensure!(built.iter().any(|object| object.contains("kind: PodDisruptionBudget")), "nothing was hardened");
     Ok(())
 }
 
 /// An invalid cluster must produce an error on stderr, and nothing on stdout.
-fn failure(place: &Place) -> Result<()> {
+fn check_failure(fixture: &Fixture) -> Result<()> {
     for example in ["transformer", "generator"] {
-        let folder = format!("{example}-wrong");
-        for (path, text) in place.all(example)? {
+        let dir = format!("{example}-wrong");
+        for (path, text) in fixture.all(example)? {
             let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;
-            place.with(&folder, &[(name, &text.replace("groups", "grops"))])?;
+            fixture.write_files(&dir, &[(name, &text.replace("groups", "grops"))])?;
         }
-        let failed = place.kustomize(&[&FLAGS[..], &[&folder]].concat())?;
+        let failed = fixture.kustomize(&[&FLAGS[..], &[&dir]].concat())?;
         let stderr = String::from_utf8_lossy(&failed.stderr);
-        let is_told = stderr.contains("RMQ010") && stderr.contains("did you mean `groups`?");
-        ensure!(!failed.status.success() && failed.stdout.is_empty() && is_told, "{example}: {stderr}");
+        let is_reported = stderr.contains("RMQ010") && stderr.contains("did you mean `groups`?");
+        ensure!(!failed.status.success() && failed.stdout.is_empty() && is_reported, "{example}: {stderr}");
     }
     Ok(())
 }
 
 /// Runs the documented commands verbatim in the copy of packaging/krm.
-fn the_lines_of_the_page(place: &Place) -> Result<()> {
-    let cluster = place.read("transformer/cluster.yaml")?;
-    place.with("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;
+fn check_documented_commands(fixture: &Fixture) -> Result<()> {
+    let cluster = fixture.read("transformer/cluster.yaml")?;
+    fixture.write_files("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;
     let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
     let blocks: Vec<&str> = page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     ensure!(blocks.len() == 4, "expected four blocks in {PAGE}, found {}", blocks.len());
     for block in blocks {
-        let text = said(&place.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?, block)?;
+        let text = successful_stdout(&fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?, block)?;
         ensure!(text.matches("kind: StatefulSet\n").count() == WORKLOADS, "the cluster is missing:\n{block}\n{text}");
     }
     Ok(())

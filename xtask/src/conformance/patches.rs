@@ -16,7 +16,7 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::kubernetes;
 
-const TABLE: &str = "tests/tools/kubectl/patches.yaml";
+const CASES_FILE: &str = "tests/tools/kubectl/patches.yaml";
 
 /// One patch of one object.
 #[derive(Deserialize)]
@@ -39,48 +39,48 @@ struct Case {
 /// Runs every case with both programs.
 pub fn run() -> Result<()> {
     let cases = cases()?;
-    let party = Party { rmq: build::native("rmq", Profile::Dev)?, kubectl: kubernetes::build()?.join("kubectl") };
-    let folder = build::target().join("patches");
-    if folder.is_dir() {
-        std::fs::remove_dir_all(&folder)?;
+    let programs = Programs { rmq: build::native("rmq", Profile::Dev)?, kubectl: kubernetes::build()?.join("kubectl") };
+    let dir = build::target().join("patches");
+    if dir.is_dir() {
+        std::fs::remove_dir_all(&dir)?;
     }
-    let plain = party.rendered(&folder.join("plain"), &Value::Array(Vec::new()))?.context("rmq renders nothing")?;
-    let mut wrong = Vec::new();
+    let plain = programs.rendered(&dir.join("plain"), &Value::Array(Vec::new()))?.context("rmq renders nothing")?;
+    let mut failures = Vec::new();
     for (number, case) in cases.iter().enumerate() {
-        let home = folder.join(format!("{number:02}"));
-        let ours = party.ours(case, &home).with_context(|| case.name.clone())?;
-        let theirs = party.theirs(case, &plain, &home).with_context(|| case.name.clone())?;
-        ensure!(case.refused == theirs.is_none(), "{}: kubectl refuses or accepts it: {}", case.name, home.display());
+        let home = dir.join(format!("{number:02}"));
+        let ours = programs.patch_with_rmq(case, &home).with_context(|| case.name.clone())?;
+        let theirs = programs.patch_with_kubectl(case, &plain, &home).with_context(|| case.name.clone())?;
+        ensure!(case.refused == theirs.is_none(), "{}: `refused` does not match the result of kubectl: {}", case.name, home.display());
         if (ours == theirs) == case.planted {
-            wrong.push(format!("{} ({})", case.name, home.display()));
+            failures.push(format!("{} ({})", case.name, home.display()));
         }
     }
-    for line in &wrong {
+    for line in &failures {
         eprintln!("    {line}");
     }
     println!("    {} patches", cases.len());
     ensure!(
         cases.iter().any(|case| case.planted) && cases.len() >= 20,
-        "the table promises 20 cases and a planted fault"
+        "expected at least 20 cases and an injected fault"
     );
-    ensure!(wrong.is_empty(), "{} patches differ from kubectl", wrong.len());
+    ensure!(failures.is_empty(), "{} patches differ from kubectl", failures.len());
     Ok(())
 }
 
 fn cases() -> Result<Vec<Case>> {
-    let text = std::fs::read_to_string(process::project_root().join(TABLE))?;
-    let source = Sources::new().add(TABLE, text.as_str());
+    let text = std::fs::read_to_string(process::project_root().join(CASES_FILE))?;
+    let source = Sources::new().add(CASES_FILE, text.as_str());
     let tree = parse(source, &text, Span::new(0, text.len()), Duplicates::Refuse);
-    let tree = tree.map_err(|found| anyhow!("{TABLE}: {found:?}"))?;
+    let tree = tree.map_err(|errors| anyhow!("{CASES_FILE}: {errors:?}"))?;
     Ok(serde_json::from_value(serde_json::to_value(&tree)?)?)
 }
 
-struct Party {
+struct Programs {
     rmq: PathBuf,
     kubectl: PathBuf,
 }
 
-impl Party {
+impl Programs {
     /// Returns the objects rendered with these patches, or `None` if `rmq` rejects them.
     fn rendered(&self, home: &Path, patches: &Value) -> Result<Option<Vec<Value>>> {
         std::fs::create_dir_all(home)?;
@@ -95,7 +95,7 @@ impl Party {
         Ok(list["items"].as_array().cloned())
     }
 
-    fn ours(&self, case: &Case, home: &Path) -> Result<Option<Value>> {
+    fn patch_with_rmq(&self, case: &Case, home: &Path) -> Result<Option<Value>> {
         let patch =
             if case.planted { &serde_json::json!({"metadata": {"labels": {"planted": "x"}}}) } else { &case.patch };
         let target = serde_json::json!({ "kind": case.kind, "name": case.object });
@@ -104,7 +104,7 @@ impl Party {
         objects.map(|objects| case.find(&objects).cloned()).transpose()
     }
 
-    fn theirs(&self, case: &Case, plain: &[Value], home: &Path) -> Result<Option<Value>> {
+    fn patch_with_kubectl(&self, case: &Case, plain: &[Value], home: &Path) -> Result<Option<Value>> {
         let (object, patch) = (home.join("object.json"), home.join("patch.json"));
         std::fs::write(&object, serde_json::to_string_pretty(case.find(plain)?)?)?;
         std::fs::write(&patch, serde_json::to_string_pretty(&case.patch)?)?;
@@ -118,7 +118,7 @@ impl Party {
 
 impl Case {
     fn find<'a>(&self, objects: &'a [Value]) -> Result<&'a Value> {
-        let is_it = |object: &&Value| object["kind"] == *self.kind && object["metadata"]["name"] == *self.object;
-        objects.iter().find(is_it).with_context(|| format!("no {} {}", self.kind, self.object))
+        let is_target = |object: &&Value| object["kind"] == *self.kind && object["metadata"]["name"] == *self.object;
+        objects.iter().find(is_target).with_context(|| format!("no {} {}", self.kind, self.object))
     }
 }

@@ -6,7 +6,7 @@
 #[path = "../../../tests/corefile/answer.rs"]
 mod answer;
 pub mod corefile;
-mod judge;
+mod compare;
 mod mutate;
 
 use std::path::Path;
@@ -15,8 +15,8 @@ use anyhow::{Result, ensure};
 use rmq::post_render::{Config, config::Images};
 
 use crate::process;
-use crate::tools::go_oracle::{self, Reading};
-use judge::{Trial, Verdict};
+use crate::tools::go_oracle::{self, ParsedYaml};
+use compare::{Attempt, Verdict};
 use mutate::Random;
 
 /// A fixed seed, so that every run tests the same inputs.
@@ -26,20 +26,20 @@ const BATCH: usize = 500;
 
 /// Tests a few hundred mutated inputs.
 pub fn run() -> Result<()> {
-    try_mutants(400)
+    run_with(400)
 }
 
 /// Tests 20,000 mutated inputs.
 pub fn run_all() -> Result<()> {
-    try_mutants(20_000)
+    run_with(20_000)
 }
 
-fn try_mutants(count: usize) -> Result<()> {
+fn run_with(count: usize) -> Result<()> {
     let oracle = go_oracle::build()?;
     let seeds = seeds()?;
     let mut random = Random::new(SEED);
     let mut streams: Vec<String> = seeds.clone();
-    streams.extend((0..count).map(|_| mutate::mutant(&seeds, &mut random)));
+    streams.extend((0..count).map(|_| mutate::mutated_input(&seeds, &mut random)));
     let (mut edited, mut failed) = (0, Vec::new());
     for config in [images(), Config { harden: true, ..Config::default() }] {
         for batch in streams.chunks(BATCH) {
@@ -47,33 +47,33 @@ fn try_mutants(count: usize) -> Result<()> {
                 match verdict {
                     Verdict::Edited => edited += 1,
                     Verdict::Untouched => {}
-                    Verdict::Wrong(why) => failed.push((stream.clone(), why, config.clone())),
+                    Verdict::Wrong(cause) => failed.push((stream.clone(), cause, config.clone())),
                 }
             }
         }
     }
     println!(
-        "    {count} mutants of {} streams, twice: {edited} edited, {} wrong (seed {SEED})",
+        "    {count} mutated inputs from {} files, in two configurations: {edited} edited, {} wrong (seed {SEED})",
         seeds.len(),
         failed.len()
     );
-    let mut reasons: Vec<&str> = failed.iter().map(|(_, why, _)| *why).collect();
+    let mut reasons: Vec<&str> = failed.iter().map(|(_, cause, _)| *cause).collect();
     reasons.sort_unstable();
     reasons.dedup();
     for reason in &reasons {
-        let of_it = failed.iter().filter(|(_, why, _)| why == reason);
-        eprintln!("    {} times: {reason}", of_it.clone().count());
-        if let Some((stream, _, config)) = of_it.min_by_key(|(stream, ..)| stream.len()) {
-            let smallest = shrunk(&oracle, config, stream, reason)?;
+        let matching = failed.iter().filter(|(_, cause, _)| cause == reason);
+        eprintln!("    {} times: {reason}", matching.clone().count());
+        if let Some((stream, _, config)) = matching.min_by_key(|(stream, ..)| stream.len()) {
+            let smallest = minimise(&oracle, config, stream, reason)?;
             eprintln!("    {smallest:?}\n{smallest}");
         }
     }
     ensure!(
         failed.is_empty(),
-        "{} outcomes are wrong with seed {SEED}; the smallest mutants stand above",
+        "{} outcomes are wrong with seed {SEED}; minimised inputs are printed above",
         failed.len()
     );
-    ensure!(edited > count / 10, "only {edited} were edited: the mutants are too broken to show anything");
+    ensure!(edited > count / 10, "only {edited} were edited: too many inputs are invalid for a meaningful test");
     Ok(())
 }
 
@@ -84,17 +84,17 @@ fn images() -> Config {
 }
 
 fn verdicts(oracle: &Path, config: &Config, streams: &[String]) -> Result<Vec<Verdict>> {
-    let trials: Vec<Trial> = streams.iter().map(|stream| judge::attempt(config, stream)).collect();
+    let attempts: Vec<Attempt> = streams.iter().map(|stream| compare::attempt(config, stream)).collect();
     let before: Vec<&str> = streams.iter().map(String::as_str).collect();
-    let after: Vec<&str> = trials.iter().map(|trial| trial.after.as_str()).collect();
-    let readings: Vec<(Reading, Reading)> =
+    let after: Vec<&str> = attempts.iter().map(|attempted| attempted.after.as_str()).collect();
+    let parsed: Vec<(ParsedYaml, ParsedYaml)> =
         go_oracle::read(oracle, &before)?.into_iter().zip(go_oracle::read(oracle, &after)?).collect();
-    let judged = streams.iter().zip(&trials).zip(&readings);
-    Ok(judged.map(|((stream, trial), (before, after))| judge::verdict(stream, trial, before, after)).collect())
+    let judged = streams.iter().zip(&attempts).zip(&parsed);
+    Ok(judged.map(|((stream, attempted), (before, after))| compare::verdict(stream, attempted, before, after)).collect())
 }
 
 /// Minimises a failing input by removing lines while it still fails for the same reason.
-fn shrunk(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<String> {
+fn minimise(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<String> {
     let mut smallest = stream.to_owned();
     loop {
         let lines: Vec<&str> = smallest.split_inclusive('\n').collect();
@@ -102,9 +102,9 @@ fn shrunk(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<
             |index: usize| [lines.get(..index), lines.get(index + 1..)].into_iter().flatten().flatten().copied();
         let smaller: Vec<String> = (0..lines.len()).map(|index| without(index).collect()).collect();
         let verdicts = verdicts(oracle, config, &smaller)?;
-        let wrong =
-            smaller.iter().zip(verdicts).find(|(_, verdict)| matches!(verdict, Verdict::Wrong(why) if *why == reason));
-        let Some((next, _)) = wrong else { return Ok(smallest) };
+        let failures =
+            smaller.iter().zip(verdicts).find(|(_, verdict)| matches!(verdict, Verdict::Wrong(cause) if *cause == reason));
+        let Some((next, _)) = failures else { return Ok(smallest) };
         smallest.clone_from(next);
     }
 }

@@ -23,42 +23,42 @@ impl Random {
 }
 
 /// Fragments to insert, chosen to exercise a YAML parser's edge cases.
-const JUNK: [&str; 30] = [
+const FRAGMENTS: [&str; 30] = [
     "\"", "'", ":", ": ", "- ", "#", " #", "&a ", "*a", "!!str ", "|\n", ">-\n", "{", "}", "[", "]", ",", "? ", "\n",
     "\r\n", "\t", " ", "---\n", "...\n", "\u{feff}", "\u{85}", "\u{2028}", "中", "<<: *a\n", "\\",
 ];
 
 /// Takes one or two documents from the seeds, and applies up to three mutations.
-pub(super) fn mutant(seeds: &[String], random: &mut Random) -> String {
+pub(super) fn mutated_input(seeds: &[String], random: &mut Random) -> String {
     let mut stream = document(seeds, random);
     if random.below(3) == 0 {
         stream = format!("{stream}---\n{}", document(seeds, random));
     }
     for _ in 0..=random.below(3) {
-        stream = fault(&stream, random);
+        stream = mutate(&stream, random);
     }
     stream
 }
 
 fn document(seeds: &[String], random: &mut Random) -> String {
-    let seed = random.one(seeds).map_or("", String::as_str);
+    let seed = random.choose(seeds).map_or("", String::as_str);
     let documents: Vec<&str> = seed.split("---\n").collect();
-    let text = (*random.one(&documents).unwrap_or(&"")).to_owned();
+    let text = (*random.choose(&documents).unwrap_or(&"")).to_owned();
     if text.is_empty() || text.ends_with('\n') { text } else { text + "\n" }
 }
 
-fn fault(stream: &str, random: &mut Random) -> String {
+fn mutate(stream: &str, random: &mut Random) -> String {
     let mut lines: Vec<String> = stream.split_inclusive('\n').map(str::to_owned).collect();
-    let place = random.below(lines.len());
-    let junk = random.one(&JUNK).copied().unwrap_or_default();
+    let offset = random.below(lines.len());
+    let fragment = random.choose(&FRAGMENTS).copied().unwrap_or_default();
     match random.below(8) {
         0 => return stream.replace('\n', "\r\n"),
         1 => return stream.trim_end_matches('\n').to_owned(),
-        2 => drop(lines.splice(place..lines.len().min(place + 1), [])),
-        3 => lines.insert(place, random.one(&lines.clone()).cloned().unwrap_or_default()),
+        2 => drop(lines.splice(offset..lines.len().min(offset + 1), [])),
+        3 => lines.insert(offset, random.choose(&lines.clone()).cloned().unwrap_or_default()),
         kind => {
-            if let Some(line) = lines.get_mut(place) {
-                *line = changed(line, kind, junk, random);
+            if let Some(line) = lines.get_mut(offset) {
+                *line = mutate_line(line, kind, fragment, random);
             }
         }
     }
@@ -66,7 +66,7 @@ fn fault(stream: &str, random: &mut Random) -> String {
 }
 
 /// Changes a line's indentation or scalar style, or inserts, replaces or deletes a character.
-fn changed(line: &str, kind: usize, junk: &str, random: &mut Random) -> String {
+fn mutate_line(line: &str, kind: usize, fragment: &str, random: &mut Random) -> String {
     match (kind, line.trim_end().split_once(": ")) {
         (4, _) => " ".repeat(random.below(4)) + line.strip_prefix("  ").unwrap_or(line),
         (5, Some((key, value))) => {
@@ -75,21 +75,21 @@ fn changed(line: &str, kind: usize, junk: &str, random: &mut Random) -> String {
                 format!("{key}: '{value}'\n"),
                 format!("{key}: &a {value}\n"),
                 format!("{key}: !!str {value}\n"),
-                format!("{key}:   {value}   # {junk}\n"),
+                format!("{key}:   {value}   # {fragment}\n"),
                 format!("{key}:\n\n              {value}\n"),
                 format!("{key}: >-\n              {value}\n"),
                 format!("{key}: {{a: {value}}}\n"),
             ];
-            random.one(&forms).cloned().unwrap_or_default()
+            random.choose(&forms).cloned().unwrap_or_default()
         }
         _ => {
-            let places: Vec<usize> = line.char_indices().map(|(place, _)| place).collect();
-            let start = random.one(&places).copied().unwrap_or_default();
+            let offsets: Vec<usize> = line.char_indices().map(|(offset, _)| offset).collect();
+            let start = random.choose(&offsets).copied().unwrap_or_default();
             let end = line.get(start..).and_then(|rest| rest.chars().next()).map_or(start, |c| start + c.len_utf8());
             let end = if kind == 6 { end } else { start };
-            let junk = if kind == 6 && random.below(2) == 0 { "" } else { junk };
+            let fragment = if kind == 6 && random.below(2) == 0 { "" } else { fragment };
             let mut line = line.to_owned();
-            line.replace_range(start..end, junk);
+            line.replace_range(start..end, fragment);
             line
         }
     }

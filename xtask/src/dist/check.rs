@@ -6,86 +6,86 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::{Shipped, VERSION, release, ship};
-use crate::prerequisites::Need;
+use super::{Artifacts, VERSION, release, build_release};
+use crate::prerequisites::Prerequisite;
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::support::system::System;
+use crate::support::platform::Platform;
 use crate::tools::go::{self, Compiler};
 use crate::tools::scripts;
 
 /// `Namespaces` implies root, which the image test needs for `chroot`.
-pub const NEEDS: &[Need] = &[
-    Need::RustToolchain,
-    Need::CCompiler,
-    Need::CrossCompilers,
-    Need::Emulators,
-    Need::Skopeo,
-    Need::Namespaces,
-    Need::Go,
-    Need::Node,
-    Need::Npm,
-    Need::Python,
+pub const PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::CrossCompilers,
+    Prerequisite::Emulators,
+    Prerequisite::Skopeo,
+    Prerequisite::Namespaces,
+    Prerequisite::Go,
+    Prerequisite::Node,
+    Prerequisite::Npm,
+    Prerequisite::Python,
 ];
 
 /// The subdirectory of cargo's target directory into which archives are extracted.
-const PLACE: &str = "shipped";
+const WORK_DIR: &str = "shipped";
 const URL: &str = "https://packages.example/rmq";
-const CALL: [&str; 3] = ["render", "-n", "mq"];
+const RENDER_ARGS: [&str; 3] = ["render", "-n", "mq"];
 
 /// Builds and tests all release artifacts.
 pub fn run() -> Result<()> {
-    let shipped = ship(Profile::Dist)?;
-    release::finish(&shipped.folder, Some(URL), None)?;
-    let want = process::output(Command::new(build::native("rmq", Profile::Dev)?).args(CALL))?;
-    for system in System::built_here() {
-        let title = format!("programs for {} on {}", system.os, system.arch);
-        process::step(&title, || programs(&shipped, system, &want))?;
+    let artifacts = build_release(Profile::Dist)?;
+    release::finish(&artifacts.dir, Some(URL), None)?;
+    let expected = process::output(Command::new(build::native("rmq", Profile::Dev)?).args(RENDER_ARGS))?;
+    for platform in Platform::buildable() {
+        let title = format!("programs for {} on {}", platform.os, platform.arch);
+        process::step(&title, || check_programs(&artifacts, platform, &expected))?;
     }
-    process::step("the lines of docs/releases.md", || installed(&shipped))?;
-    process::step("the image", || image(&shipped, &want))?;
-    process::step("krew", || krew(&shipped, &want))?;
-    process::step("the list for scanners", || bill(&shipped))
+    process::step("the commands in docs/releases.md", || ensure_installed(&artifacts))?;
+    process::step("the image", || check_image(&artifacts, &expected))?;
+    process::step("krew", || check_krew(&artifacts, &expected))?;
+    process::step("the SBOM", || check_sbom(&artifacts))
 }
 
 /// The programs in each archive must print the same output as the native build.
-fn programs(shipped: &Shipped, system: System, want: &[u8]) -> Result<()> {
-    let name = format!("{VERSION}-{}-{}", system.os, system.arch);
+fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) -> Result<()> {
+    let name = format!("{VERSION}-{}-{}", platform.os, platform.arch);
     for (archive, program) in [
         (format!("rmq-{name}.tgz"), "rmq/bin/rmq"),
         (format!("rmq-post-renderer-{name}.tgz"), "rmq-post-renderer/bin/rmq-post-renderer"),
         (format!("kubectl-rmq-{name}.tar.gz"), "kubectl-rmq"),
     ] {
-        let folder = build::target().join(PLACE).join(&archive);
-        build::unpack(&shipped.folder.join(&archive), &folder)?;
-        let mut call = started(system, &folder.join(format!("{program}{}", system.ending())))?;
+        let dir = build::target().join(WORK_DIR).join(&archive);
+        build::unpack(&artifacts.dir.join(&archive), &dir)?;
+        let mut call = command_for(platform, &dir.join(format!("{program}{}", platform.suffix())))?;
         let printed = if program.ends_with("post-renderer") {
-            process::filtered(&mut call, want.to_vec())?
+            process::output_with_input(&mut call, expected.to_vec())?
         } else {
-            process::output(call.args(CALL))?
+            process::output(call.args(RENDER_ARGS))?
         };
-        ensure!(printed == want, "{program} of {archive} prints something else");
-        let package = program.split_once('/').map_or(folder.clone(), |(name, _)| folder.join(name));
+        ensure!(printed == expected, "{program} of {archive} differs from the native build");
+        let package = program.split_once('/').map_or(dir.clone(), |(name, _)| dir.join(name));
         ensure!(package.join("NOTICES.txt").is_file(), "{archive} has no NOTICES.txt");
     }
     Ok(())
 }
 
 /// Returns a command that runs a program, under Wine or QEMU if it is for another platform.
-fn started(system: System, program: &Path) -> Result<Command> {
-    if system == System::here()? {
+fn command_for(platform: Platform, program: &Path) -> Result<Command> {
+    if platform == Platform::host()? {
         return Ok(Command::new(program));
     }
-    if system.os == "windows" {
-        add_library_of_windows(program)?;
+    if platform.os == "windows" {
+        add_missing_dll(program)?;
     }
-    let mut command = Command::new(if system.os == "windows" { "wine" } else { "qemu-aarch64-static" });
+    let mut command = Command::new(if platform.os == "windows" { "wine" } else { "qemu-aarch64-static" });
     command.arg(program).env("WINEPREFIX", build::target().join("wine")).env("WINEDEBUG", "-all");
     Ok(command)
 }
 
 /// Older versions of Wine lack bcryptprimitives.dll. Windows searches the program's directory first.
-fn add_library_of_windows(program: &Path) -> Result<()> {
+fn add_missing_dll(program: &Path) -> Result<()> {
     let source = process::project_root().join("tests/tools/wine/bcryptprimitives.c");
     let mut compiler = Command::new("x86_64-w64-mingw32-gcc");
     compiler.arg("-shared").arg(source).arg("-ladvapi32");
@@ -93,76 +93,76 @@ fn add_library_of_windows(program: &Path) -> Result<()> {
 }
 
 /// The documented install commands, run in a directory with the archives, must install a working program.
-fn installed(shipped: &Shipped) -> Result<()> {
+fn ensure_installed(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
         let lines = text.split("```sh\n").find(|block| block.starts_with("tar "));
         let lines =
             lines.and_then(|block| block.split("```").next()).with_context(|| format!("{page} installs no archive"))?;
-        let folder = build::new_folder(&format!("{PLACE}/installed"))?;
-        for entry in std::fs::read_dir(&shipped.folder)? {
+        let dir = build::new_dir(&format!("{WORK_DIR}/installed"))?;
+        for entry in std::fs::read_dir(&artifacts.dir)? {
             let path = entry?.path();
-            symlink(&path, folder.join(path.file_name().unwrap_or_default()))?;
+            symlink(&path, dir.join(path.file_name().unwrap_or_default()))?;
         }
         // Install into a scratch directory instead of this machine's /usr/local/bin.
-        let bin = folder.join("bin");
+        let bin = dir.join("bin");
         std::fs::create_dir_all(&bin)?;
         let lines = lines.replace("sudo ", "").replace("/usr/local/bin", &bin.display().to_string());
         let mut shell = Command::new("sh");
-        shell.args(["-e", "-c", &lines]).env("PATH", format!("{}:/usr/bin:/bin", bin.display())).current_dir(&folder);
+        shell.args(["-e", "-c", &lines]).env("PATH", format!("{}:/usr/bin:/bin", bin.display())).current_dir(&dir);
         let printed = String::from_utf8(process::output(&mut shell)?)?;
-        ensure!(printed.starts_with(&format!("rmq {VERSION}\n")), "{page}: the lines print\n{printed}");
+        ensure!(printed.starts_with(&format!("rmq {VERSION}\n")), "{page}: the commands print\n{printed}");
     }
     Ok(())
 }
 
 /// The program must run with only the image's files, in both the OCI and the Docker archive format.
-fn image(shipped: &Shipped, want: &[u8]) -> Result<()> {
-    let archive = shipped.folder.join(format!("rmq-{VERSION}-image.tar")).display().to_string();
-    let arch = System::here()?.arch;
-    in_image(&format!("oci-archive:{archive}:{VERSION}"), want)?;
-    in_image(&format!("docker-archive:{archive}:rmq:{VERSION}-{arch}"), want)
+fn check_image(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
+    let archive = artifacts.dir.join(format!("rmq-{VERSION}-image.tar")).display().to_string();
+    let arch = Platform::host()?.arch;
+    run_in_image(&format!("oci-archive:{archive}:{VERSION}"), expected)?;
+    run_in_image(&format!("docker-archive:{archive}:rmq:{VERSION}-{arch}"), expected)
 }
 
-fn in_image(image: &str, want: &[u8]) -> Result<()> {
-    let folder = build::new_folder(&format!("{PLACE}/image"))?;
+fn run_in_image(image: &str, expected: &[u8]) -> Result<()> {
+    let dir = build::new_dir(&format!("{WORK_DIR}/image"))?;
     let mut skopeo = Command::new("skopeo");
-    process::output(skopeo.args(["--insecure-policy", "copy", image]).arg(format!("dir:{}", folder.display())))?;
-    let manifest: serde_json::Value = serde_json::from_slice(&std::fs::read(folder.join("manifest.json"))?)?;
+    process::output(skopeo.args(["--insecure-policy", "copy", image]).arg(format!("dir:{}", dir.display())))?;
+    let manifest: serde_json::Value = serde_json::from_slice(&std::fs::read(dir.join("manifest.json"))?)?;
     let layer = manifest["layers"][0]["digest"].as_str().context("an image without a layer")?;
-    let root = build::target().join(PLACE).join("image-root");
-    build::unpack(&folder.join(layer.trim_start_matches("sha256:")), &root)?;
+    let root = build::target().join(WORK_DIR).join("image-root");
+    build::unpack(&dir.join(layer.trim_start_matches("sha256:")), &root)?;
     let mut call = Command::new("chroot");
     let printed = process::output(
         call.args(["--userspec", "65532:65532"])
             .arg(&root)
             .arg("rmq")
-            .args(CALL)
+            .args(RENDER_ARGS)
             .env("PATH", "/usr/local/bin:/usr/sbin:/usr/bin"),
     )?;
-    ensure!(printed == want, "rmq prints something else in its image");
+    ensure!(printed == expected, "rmq in the image differs from the native build");
     Ok(())
 }
 
 /// krew must install the archive from the manifest, and the installed plugin must run.
-fn krew(shipped: &Shipped, want: &[u8]) -> Result<()> {
-    let krew = go::installed("krew", go::KREW, Compiler::Quick)?;
-    let home = build::new_folder(&format!("{PLACE}/krew"))?;
-    let system = System::here()?;
-    let archive = shipped.folder.join(format!("kubectl-rmq-{VERSION}-{}-{}.tar.gz", system.os, system.arch));
+fn check_krew(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
+    let krew = go::ensure_installed("krew", go::KREW, Compiler::Unoptimised)?;
+    let home = build::new_dir(&format!("{WORK_DIR}/krew"))?;
+    let platform = Platform::host()?;
+    let archive = artifacts.dir.join(format!("kubectl-rmq-{VERSION}-{}-{}.tar.gz", platform.os, platform.arch));
     let mut install = Command::new(krew);
-    install.arg("install").arg("--manifest").arg(shipped.folder.join("rmq.yaml")).arg("--archive").arg(archive);
+    install.arg("install").arg("--manifest").arg(artifacts.dir.join("rmq.yaml")).arg("--archive").arg(archive);
     process::output(install.env("KREW_ROOT", &home))?;
-    let printed = process::output(Command::new(home.join("bin/kubectl-rmq")).args(CALL))?;
-    ensure!(printed == want, "kubectl-rmq prints something else where krew has put it");
+    let printed = process::output(Command::new(home.join("bin/kubectl-rmq")).args(RENDER_ARGS))?;
+    ensure!(printed == expected, "kubectl-rmq installed by krew differs from the native build");
     Ok(())
 }
 
 /// The SBOM must conform to the `CycloneDX` schema.
-fn bill(shipped: &Shipped) -> Result<()> {
-    let judge = process::project_root().join("tests/tools/cyclonedx");
-    let (python, _) = scripts::python(&judge)?;
+fn check_sbom(artifacts: &Artifacts) -> Result<()> {
+    let validator = process::project_root().join("tests/tools/cyclonedx");
+    let (python, _) = scripts::python(&validator)?;
     process::run(
-        Command::new(python).arg(judge.join("check.py")).arg(shipped.folder.join(format!("rmq-{VERSION}.cdx.json"))),
+        Command::new(python).arg(validator.join("check.py")).arg(artifacts.dir.join(format!("rmq-{VERSION}.cdx.json"))),
     )
 }

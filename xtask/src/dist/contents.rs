@@ -7,9 +7,9 @@ use std::process::Command;
 use anyhow::{Context, Result};
 
 use super::package::{Mode, Package, Root};
-use super::{Fill, Kind, with_version};
+use super::{Fill, PackageSpec, with_version};
 use crate::support::build::{self, Profile};
-use crate::support::system::System;
+use crate::support::platform::Platform;
 use crate::{launcher, process};
 
 /// Each argument of `rmq completion`, with the file name that its shell or kubectl expects.
@@ -22,60 +22,60 @@ pub const COMPLETIONS: [(&str, &str); 5] = [
 ];
 
 /// Returns the packages for these platforms. The platform-independent packages are built together with the Linux ones.
-pub fn kinds(systems: &[System]) -> Vec<Kind> {
-    let kind = |name, root, system, fill| Kind { name, root, system, fill };
-    let mut kinds = Vec::new();
-    for system in systems {
-        kinds.push(kind("rmq", Root::Folder, Some(*system), helm_plugin as Fill));
-        kinds.push(kind("rmq-post-renderer", Root::Folder, Some(*system), post_renderer));
-        kinds.push(kind("kubectl-rmq", Root::Top, Some(*system), kubectl_plugin));
+pub fn package_specs(platforms: &[Platform]) -> Vec<PackageSpec> {
+    let spec = |name, root, platform, fill| PackageSpec { name, root, platform, fill };
+    let mut package_specs = Vec::new();
+    for platform in platforms {
+        package_specs.push(spec("rmq", Root::Directory, Some(*platform), helm_plugin as Fill));
+        package_specs.push(spec("rmq-post-renderer", Root::Directory, Some(*platform), post_renderer));
+        package_specs.push(spec("kubectl-rmq", Root::Top, Some(*platform), kubectl_plugin));
     }
-    if systems.iter().any(|system| system.os == "linux") {
-        kinds.push(kind("rmq-wasm", Root::Folder, None, helm_wasm));
-        kinds.push(kind("rmq-page", Root::Folder, None, page));
-        kinds.push(kind("rocketmq", Root::Folder, None, chart));
+    if platforms.iter().any(|platform| platform.os == "linux") {
+        package_specs.push(spec("rmq-wasm", Root::Directory, None, helm_wasm));
+        package_specs.push(spec("rmq-page", Root::Directory, None, page));
+        package_specs.push(spec("rocketmq", Root::Directory, None, chart));
     }
-    kinds
+    package_specs
 }
 
 /// The plugin for Helm 3 and 4: the plugin files from the project root without the build hooks, and the native program.
-fn helm_plugin(package: &mut Package, profile: Profile, system: System) -> Result<()> {
+fn helm_plugin(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
     let metadata = with_version("plugin.yaml")?;
     let (metadata, _) = metadata.split_once("\nhooks:").context("plugin.yaml has no hooks")?;
     package.add("plugin.yaml", Mode::Plain, format!("{metadata}\n"));
     package.copy("plugin.complete", Mode::Executable, &process::project_root().join("plugin.complete"))?;
-    native(package, "bin/", "rmq", profile, system)
+    native(package, "bin/", "rmq", profile, platform)
 }
 
-fn post_renderer(package: &mut Package, profile: Profile, system: System) -> Result<()> {
+fn post_renderer(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
     package.add("plugin.yaml", Mode::Plain, with_version("packaging/rmq-post-renderer.plugin.yaml")?);
-    launcher(package, "bin/", "rmq-post-renderer", profile, system)
+    launcher(package, "bin/", "rmq-post-renderer", profile, platform)
 }
 
-fn helm_wasm(package: &mut Package, profile: Profile, _: System) -> Result<()> {
+fn helm_wasm(package: &mut Package, profile: Profile, _: Platform) -> Result<()> {
     package.add("plugin.yaml", Mode::Plain, with_version("packaging/rmq-wasm.plugin.yaml")?);
     package.add("completion.yaml", Mode::Plain, static_completion(&build::native("rmq", profile)?)?);
     package.copy("plugin.wasm", Mode::Plain, &build::helm_wasm(profile)?)
 }
 
 /// The chart, as `helm package` packs it.
-fn chart(package: &mut Package, _: Profile, _: System) -> Result<()> {
-    add_folder(package, "", &process::project_root().join("charts/rocketmq"))
+fn chart(package: &mut Package, _: Profile, _: Platform) -> Result<()> {
+    add_dir(package, "", &process::project_root().join("charts/rocketmq"))
 }
 
 /// The web UI, as a single HTML file and as a static site.
-fn page(package: &mut Package, profile: Profile, _: System) -> Result<()> {
+fn page(package: &mut Package, profile: Profile, _: Platform) -> Result<()> {
     let page = crate::web::build(profile)?;
     package.copy("rmq-page.html", Mode::Plain, &page.file)?;
-    add_folder(package, "site/", &page.site)
+    add_dir(package, "site/", &page.site)
 }
 
-fn add_folder(package: &mut Package, name: &str, folder: &Path) -> Result<()> {
-    for entry in std::fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))? {
+fn add_dir(package: &mut Package, name: &str, dir: &Path) -> Result<()> {
+    for entry in std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
         let name = format!("{name}{}", path.file_name().unwrap_or_default().to_string_lossy());
         if path.is_dir() {
-            add_folder(package, &format!("{name}/"), &path)?;
+            add_dir(package, &format!("{name}/"), &path)?;
         } else {
             package.copy(&name, Mode::Plain, &path)?;
         }
@@ -83,7 +83,7 @@ fn add_folder(package: &mut Package, name: &str, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-fn kubectl_plugin(package: &mut Package, profile: Profile, system: System) -> Result<()> {
+fn kubectl_plugin(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
     let rmq = build::native("rmq", profile)?;
     for (shell, name) in COMPLETIONS {
         let script = process::output(Command::new(&rmq).args(["completion", shell]))?;
@@ -91,23 +91,23 @@ fn kubectl_plugin(package: &mut Package, profile: Profile, system: System) -> Re
         let mode = if shell == "kubectl" { Mode::Executable } else { Mode::Plain };
         package.add(&format!("completion/{name}"), mode, script);
     }
-    launcher(package, "", "kubectl-rmq", profile, system)
+    launcher(package, "", "kubectl-rmq", profile, platform)
 }
 
 /// Adds the launcher under this name, with its module. Windows gets the native `rmq`: the launcher is untested there.
-fn launcher(package: &mut Package, folder: &str, name: &str, profile: Profile, system: System) -> Result<()> {
-    if system.os == "windows" {
-        return native(package, folder, name, profile, system);
+fn launcher(package: &mut Package, dir: &str, name: &str, profile: Profile, platform: Platform) -> Result<()> {
+    if platform.os == "windows" {
+        return native(package, dir, name, profile, platform);
     }
-    let built = launcher::build_for(system, profile)?;
-    package.copy(&format!("{folder}{name}"), Mode::Executable, &built.join(name))?;
-    package.copy(&format!("{folder}{}", launcher::MODULE), Mode::Plain, &built.join(launcher::MODULE))
+    let built = launcher::build_for(platform, profile)?;
+    package.copy(&format!("{dir}{name}"), Mode::Executable, &built.join(name))?;
+    package.copy(&format!("{dir}{}", launcher::MODULE), Mode::Plain, &built.join(launcher::MODULE))
 }
 
 /// Adds the native `rmq` under this name, from which it detects its caller.
-fn native(package: &mut Package, folder: &str, name: &str, profile: Profile, system: System) -> Result<()> {
-    let program = build::program("rmq", "rmq", profile, system)?;
-    package.copy(&format!("{folder}{name}{}", system.ending()), Mode::Executable, &program)
+fn native(package: &mut Package, dir: &str, name: &str, profile: Profile, platform: Platform) -> Result<()> {
+    let program = build::program("rmq", "rmq", profile, platform)?;
+    package.copy(&format!("{dir}{name}{}", platform.suffix()), Mode::Executable, &program)
 }
 
 /// Generates completion.yaml from the native program, because Helm cannot query a WebAssembly plugin for completions.
@@ -130,8 +130,8 @@ fn list(text: &mut String, key: &str, words: &[String]) {
 
 /// Returns the completions for the last word, without their descriptions.
 fn choices(rmq: &Path, words: &[&str]) -> Result<Vec<String>> {
-    let answer = process::output(Command::new(rmq).arg("__complete").args(words))?;
-    let lines = String::from_utf8(answer)?;
+    let output = process::output(Command::new(rmq).arg("__complete").args(words))?;
+    let lines = String::from_utf8(output)?;
     let words = lines.lines().filter(|line| !line.starts_with(':')).filter_map(|line| line.split('\t').next());
     Ok(words.map(str::to_owned).collect())
 }

@@ -10,12 +10,12 @@ use anyhow::Result;
 use serde_json::{Value, json};
 
 use super::package::{Mode, Package, Root};
-use super::{VERSION, sum_of, tar_of};
+use super::{VERSION, sha256_hex, write_tar};
 use crate::support::build::{self, Profile};
-use crate::support::system::System;
+use crate::support::platform::Platform;
 
 /// The program's directory in the image, which is on the PATH.
-const FOLDER: &str = "usr/local/bin";
+const BIN_DIR: &str = "usr/local/bin";
 const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
 const INDEX: &str = "application/vnd.oci.image.index.v1+json";
 const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
@@ -28,24 +28,24 @@ struct Layout(BTreeMap<String, Vec<u8>>);
 impl Layout {
     /// Adds a blob under its digest, and returns its descriptor.
     fn add(&mut self, kind: &str, bytes: Vec<u8>) -> Value {
-        let sum = sum_of(&bytes);
-        let described = json!({"mediaType": kind, "digest": format!("sha256:{sum}"), "size": bytes.len()});
+        let sum = sha256_hex(&bytes);
+        let descriptor = json!({"mediaType": kind, "digest": format!("sha256:{sum}"), "size": bytes.len()});
         self.0.insert(format!("blobs/sha256/{sum}"), bytes);
-        described
+        descriptor
     }
 }
 
 /// Returns the image archive for these platforms.
-pub fn archive(profile: Profile, systems: &[System], notices: &str) -> Result<Vec<u8>> {
+pub fn archive(profile: Profile, platforms: &[Platform], notices: &str) -> Result<Vec<u8>> {
     let mut layout = Layout::default();
-    let (mut manifests, mut of_docker) = (Vec::new(), Vec::new());
-    for system in systems {
+    let (mut manifests, mut docker_entries) = (Vec::new(), Vec::new());
+    for platform in platforms {
         let mut files = Package::new("image")?;
         files.add("NOTICES.txt", Mode::Plain, notices);
-        files.copy(&format!("{FOLDER}/rmq"), Mode::Executable, &build::program("rmq", "rmq", profile, *system)?)?;
-        let (manifest, docker) = add_system(&mut layout, *system, files.archive(Root::Top)?)?;
+        files.copy(&format!("{BIN_DIR}/rmq"), Mode::Executable, &build::program("rmq", "rmq", profile, *platform)?)?;
+        let (manifest, docker) = add_platform(&mut layout, *platform, files.archive(Root::Top)?)?;
         manifests.push(manifest);
-        of_docker.push(docker);
+        docker_entries.push(docker);
     }
     let index = json!({"schemaVersion": 2, "mediaType": INDEX, "manifests": manifests});
     let mut top = layout.add(INDEX, index.to_string().into());
@@ -53,31 +53,31 @@ pub fn archive(profile: Profile, systems: &[System], notices: &str) -> Result<Ve
         json!({"org.opencontainers.image.ref.name": VERSION, "io.containerd.image.name": format!("rmq:{VERSION}")});
     let top = json!({"schemaVersion": 2, "mediaType": INDEX, "manifests": [top]});
     layout.0.insert("index.json".into(), top.to_string().into());
-    layout.0.insert("manifest.json".into(), Value::from(of_docker).to_string().into());
+    layout.0.insert("manifest.json".into(), Value::from(docker_entries).to_string().into());
     layout.0.insert("oci-layout".into(), json!({"imageLayoutVersion": "1.0.0"}).to_string().into());
-    tar_of(layout.0.iter().map(|(path, bytes)| (path.clone(), Mode::Plain, bytes.as_slice())), Vec::new())
+    write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), Mode::Plain, bytes.as_slice())), Vec::new())
 }
 
 /// Adds the image for one platform, and returns its entries for the OCI index and for Docker's manifest.json.
-fn add_system(layout: &mut Layout, system: System, layer: Vec<u8>) -> Result<(Value, Value)> {
+fn add_platform(layout: &mut Layout, platform: Platform, layer: Vec<u8>) -> Result<(Value, Value)> {
     let mut unpacked = Vec::new();
     flate2::read::GzDecoder::new(layer.as_slice()).read_to_end(&mut unpacked)?;
     let config = json!({
-        "architecture": system.arch, "os": system.os,
+        "architecture": platform.arch, "os": platform.os,
         "config": {
-            "Entrypoint": ["rmq"], "Env": [format!("PATH=/{FOLDER}")], "User": "65532:65532",
+            "Entrypoint": ["rmq"], "Env": [format!("PATH=/{BIN_DIR}")], "User": "65532:65532",
             "Labels": {"org.opencontainers.image.title": "rmq", "org.opencontainers.image.version": VERSION,
                 "org.opencontainers.image.licenses": "Apache-2.0"},
         },
-        "rootfs": {"type": "layers", "diff_ids": [format!("sha256:{}", sum_of(&unpacked))]},
+        "rootfs": {"type": "layers", "diff_ids": [format!("sha256:{}", sha256_hex(&unpacked))]},
     });
     let config = layout.add(CONFIG, config.to_string().into());
     let layer = layout.add(LAYER, layer);
     let path = |part: &Value| part["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
-    let name = format!("rmq:{VERSION}-{}", system.arch);
+    let name = format!("rmq:{VERSION}-{}", platform.arch);
     let docker = json!({"Config": path(&config), "RepoTags": [name], "Layers": [path(&layer)]});
     let manifest = json!({"schemaVersion": 2, "mediaType": MANIFEST, "config": config, "layers": [layer]});
-    let mut described = layout.add(MANIFEST, manifest.to_string().into());
-    described["platform"] = json!({"architecture": system.arch, "os": system.os});
-    Ok((described, docker))
+    let mut descriptor = layout.add(MANIFEST, manifest.to_string().into());
+    descriptor["platform"] = json!({"architecture": platform.arch, "os": platform.os});
+    Ok((descriptor, docker))
 }

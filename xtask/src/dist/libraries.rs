@@ -12,10 +12,10 @@ use crate::process;
 use crate::support::npm;
 
 /// The workspace crates that are released.
-const SHIPPED: [&str; 4] = ["rmq", "rmq-helm-wasm", "rmq-launcher", "rmq-web"];
+const RELEASED_CRATES: [&str; 4] = ["rmq", "rmq-helm-wasm", "rmq-launcher", "rmq-web"];
 
 /// The header of the notices, with the libraries that cargo does not list.
-const ALWAYS: &str = "\
+const NOTICES_HEADER: &str = "\
 rmq contains the work of others, listed here with its licences.
 
 Rust's standard library (MIT OR Apache-2.0), https://www.rust-lang.org
@@ -26,18 +26,18 @@ musl in the programs for Linux (MIT), Copyright (c) 2005-2020 Rich Felker, et al
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Library {
     /// The package URL, such as `pkg:cargo/serde@1.0.0`.
-    address: String,
+    purl: String,
     name: String,
     version: String,
     licence: String,
-    folder: PathBuf,
+    dir: PathBuf,
 }
 
 /// Returns all libraries, sorted by package URL.
 pub fn all() -> Result<BTreeSet<Library>> {
     let mut all = crates()?;
     npm::install()?;
-    let www = npm::folder();
+    let www = npm::dir();
     let lock = std::fs::read_to_string(www.join("package-lock.json"))?;
     all.extend(modules(&serde_json::from_str(&lock)?, &www)?);
     Ok(all)
@@ -47,40 +47,40 @@ pub fn all() -> Result<BTreeSet<Library>> {
 fn crates() -> Result<BTreeSet<Library>> {
     let mut tree = process::cargo();
     tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--target=all", "--prefix=none", "--format={p}"]);
-    let tree = String::from_utf8(process::output(tree.args(SHIPPED.map(|name| format!("--package={name}"))))?)?;
+    let tree = String::from_utf8(process::output(tree.args(RELEASED_CRATES.map(|name| format!("--package={name}"))))?)?;
     let mut metadata = process::cargo();
     let metadata = process::output(metadata.args(["metadata", "--locked", "--format-version=1"]))?;
     let metadata: Value = serde_json::from_slice(&metadata)?;
-    let packages = metadata["packages"].as_array().context("cargo tells of no packages")?;
+    let packages = metadata["packages"].as_array().context("cargo metadata lists no packages")?;
     let is_shipped = |package: &&Value| {
         let name = format!("{} v{}", text(package, "name"), text(package, "version"));
         !package["source"].is_null() && tree.lines().any(|line| line.trim_end_matches(" (*)") == name)
     };
-    let of = |package: &Value| {
+    let to_library = |package: &Value| {
         let manifest = PathBuf::from(text(package, "manifest_path"));
         library("cargo", package, manifest.parent().unwrap_or(&manifest))
     };
-    Ok(packages.iter().filter(is_shipped).map(of).collect())
+    Ok(packages.iter().filter(is_shipped).map(to_library).collect())
 }
 
 /// Returns the web UI's npm packages, excluding dev dependencies.
 fn modules(lock: &Value, www: &Path) -> Result<Vec<Library>> {
     let packages = lock["packages"].as_object().context("package-lock.json lists no packages")?;
     let is_shipped = |(path, package): &(&String, &Value)| !path.is_empty() && package["dev"] != true;
-    let of = |(path, package): (&String, &Value)| {
+    let to_library = |(path, package): (&String, &Value)| {
         let mut package = package.clone();
         package["name"] = path.rsplit("node_modules/").next().unwrap_or_default().into();
         library("npm", &package, &www.join(path))
     };
-    Ok(packages.iter().filter(is_shipped).map(of).collect())
+    Ok(packages.iter().filter(is_shipped).map(to_library).collect())
 }
 
-fn library(kind: &str, package: &Value, folder: &Path) -> Library {
+fn library(kind: &str, package: &Value, dir: &Path) -> Library {
     let (name, version) = (text(package, "name"), text(package, "version"));
-    let address = format!("pkg:{kind}/{}@{version}", name.replace('@', "%40"));
+    let purl = format!("pkg:{kind}/{}@{version}", name.replace('@', "%40"));
     // Old crates write `MIT/Apache-2.0`.
     let licence = text(package, "license").split('/').map(str::trim).collect::<Vec<_>>().join(" OR ");
-    Library { address, name, version, licence, folder: folder.to_owned() }
+    Library { purl, name, version, licence, dir: dir.to_owned() }
 }
 
 fn text(value: &Value, key: &str) -> String {
@@ -89,15 +89,15 @@ fn text(value: &Value, key: &str) -> String {
 
 /// Returns NOTICES.txt, which contains each distinct licence text once.
 pub fn notices(libraries: &BTreeSet<Library>) -> Result<String> {
-    let mut of_text: BTreeMap<String, Vec<&Library>> = BTreeMap::new();
-    let mut notices = ALWAYS.to_owned();
+    let mut by_text: BTreeMap<String, Vec<&Library>> = BTreeMap::new();
+    let mut notices = NOTICES_HEADER.to_owned();
     for library in libraries {
         let _ = writeln!(notices, "{} {} ({})", library.name, library.version, library.licence);
-        for text in licences(&library.folder)? {
-            of_text.entry(text).or_default().push(library);
+        for text in licences(&library.dir)? {
+            by_text.entry(text).or_default().push(library);
         }
     }
-    for (text, libraries) in of_text {
+    for (text, libraries) in by_text {
         let names: Vec<&str> = libraries.iter().map(|library| library.name.as_str()).collect();
         let _ = write!(notices, "\n{}\n{}\n\n{text}\n", "=".repeat(80), names.join(", "));
     }
@@ -105,9 +105,9 @@ pub fn notices(libraries: &BTreeSet<Library>) -> Result<String> {
 }
 
 /// Returns the contents of the licence files in a directory.
-fn licences(folder: &Path) -> Result<Vec<String>> {
+fn licences(dir: &Path) -> Result<Vec<String>> {
     let mut texts = Vec::new();
-    for entry in std::fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))? {
+    for entry in std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
         let is_licence = ["licen", "copying", "copyright", "notice"].iter().any(|start| name.starts_with(start));
@@ -119,11 +119,11 @@ fn licences(folder: &Path) -> Result<Vec<String>> {
 }
 
 /// Returns the software bill of materials (SBOM) in `CycloneDX` format.
-pub fn bill(libraries: &BTreeSet<Library>) -> Value {
+pub fn sbom(libraries: &BTreeSet<Library>) -> Value {
     let component = |library: &Library| {
         json!({
-            "type": "library", "bom-ref": library.address, "name": library.name, "version": library.version,
-            "licenses": [{"expression": library.licence}], "purl": library.address,
+            "type": "library", "bom-ref": library.purl, "name": library.name, "version": library.version,
+            "licenses": [{"expression": library.licence}], "purl": library.purl,
         })
     };
     let program = json!({

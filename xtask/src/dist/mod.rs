@@ -15,12 +15,12 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 
-use crate::prerequisites::{self, Need};
+use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::support::system::System;
+use crate::support::platform::Platform;
 pub use contents::COMPLETIONS;
-use package::{Mode, Package, Root, tar_of};
+use package::{Mode, Package, Root, write_tar};
 
 /// The version of all release artifacts.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -29,59 +29,59 @@ pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 pub const CHECKSUMS: &str = "SHA256SUMS";
 
 /// The built release artifacts.
-pub struct Shipped {
-    pub folder: PathBuf,
+pub struct Artifacts {
+    pub dir: PathBuf,
 }
 
-impl Shipped {
+impl Artifacts {
     /// Returns the directory with the unpacked files of a package.
     pub fn package(&self, name: &str) -> PathBuf {
-        self.folder.join(name)
+        self.dir.join(name)
     }
 
     /// Returns the archive of a package.
     pub fn archive(&self, name: &str) -> Result<PathBuf> {
-        Ok(self.folder.join(Kind::named(name)?.archive()))
+        Ok(self.dir.join(PackageSpec::named(name)?.archive()))
     }
 }
 
 /// A function that adds a package's files.
-type Fill = fn(&mut Package, Profile, System) -> Result<()>;
+type Fill = fn(&mut Package, Profile, Platform) -> Result<()>;
 
 /// The definition of a package.
-struct Kind {
+struct PackageSpec {
     name: &'static str,
     root: Root,
     /// `None` if the package is platform-independent.
-    system: Option<System>,
+    platform: Option<Platform>,
     fill: Fill,
 }
 
-impl Kind {
+impl PackageSpec {
     /// Returns the package of this name for this machine.
     fn named(name: &str) -> Result<Self> {
-        let kind = contents::kinds(&[System::here()?]).into_iter().find(|kind| kind.name == name);
-        kind.with_context(|| format!("no package `{name}`"))
+        let spec = contents::package_specs(&[Platform::host()?]).into_iter().find(|spec| spec.name == name);
+        spec.with_context(|| format!("no package `{name}`"))
     }
 
     /// Builds the package's programs with this profile, and collects its files.
-    fn filled(&self, profile: Profile) -> Result<Package> {
+    fn assemble(&self, profile: Profile) -> Result<Package> {
         let mut package = Package::new(self.name)?;
-        let system = self.system.map_or_else(System::here, Ok)?;
-        (self.fill)(&mut package, profile, system).with_context(|| format!("cannot fill the package {}", self.name))?;
+        let platform = self.platform.map_or_else(Platform::host, Ok)?;
+        (self.fill)(&mut package, profile, platform).with_context(|| format!("cannot assemble the package {}", self.name))?;
         Ok(package)
     }
 
     /// Returns the archive's file name. Helm derives the plugin name from the part before the version.
     fn archive(&self) -> String {
-        let system = self.system.map_or_else(String::new, |system| format!("-{}-{}", system.os, system.arch));
-        let ending = if self.root == Root::Top { "tar.gz" } else { "tgz" };
-        format!("{}-{VERSION}{system}.{ending}", self.name)
+        let platform = self.platform.map_or_else(String::new, |platform| format!("-{}-{}", platform.os, platform.arch));
+        let suffix = if self.root == Root::Top { "tar.gz" } else { "tgz" };
+        format!("{}-{VERSION}{platform}.{suffix}", self.name)
     }
 }
 
 /// The prerequisites for cross-compiling on Linux.
-const NEEDS: &[Need] = &[Need::RustToolchain, Need::CCompiler, Need::CrossCompilers, Need::Node, Need::Npm];
+const PREREQUISITES: &[Prerequisite] = &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::CrossCompilers, Prerequisite::Node, Prerequisite::Npm];
 
 /// Builds the release, and prints its checksums and directory.
 pub fn run(args: &[String]) -> Result<()> {
@@ -89,66 +89,66 @@ pub fn run(args: &[String]) -> Result<()> {
         bail!("usage: cargo xtask dist");
     }
     // Apple's toolchain already targets both macOS architectures.
-    prerequisites::demand(if cfg!(target_os = "linux") { NEEDS } else { &[] })?;
-    let shipped = ship(Profile::Dist)?;
-    release::finish(&shipped.folder, None, None)?;
-    print!("{}", std::fs::read_to_string(shipped.folder.join(CHECKSUMS))?);
-    println!("{}", shipped.folder.display());
+    prerequisites::require(if cfg!(target_os = "linux") { PREREQUISITES } else { &[] })?;
+    let artifacts = build_release(Profile::Dist)?;
+    release::finish(&artifacts.dir, None, None)?;
+    print!("{}", std::fs::read_to_string(artifacts.dir.join(CHECKSUMS))?);
+    println!("{}", artifacts.dir.display());
     Ok(())
 }
 
 /// Builds the packages for every platform that this machine can target. On Linux, adds the image and the SBOM.
-fn ship(profile: Profile) -> Result<Shipped> {
-    let systems = System::built_here();
+fn build_release(profile: Profile) -> Result<Artifacts> {
+    let platforms = Platform::buildable();
     let libraries = libraries::all()?;
     let notices = libraries::notices(&libraries)?;
-    let shipped = make(profile, &systems, Some(&notices))?;
-    let linux: Vec<System> = systems.into_iter().filter(|system| system.os == "linux").collect();
+    let artifacts = make(profile, &platforms, Some(&notices))?;
+    let linux: Vec<Platform> = platforms.into_iter().filter(|platform| platform.os == "linux").collect();
     if !linux.is_empty() {
         let image = image::archive(profile, &linux, &notices)?;
-        write(&shipped.folder.join(format!("rmq-{VERSION}-image.tar")), &image)?;
-        let bill = serde_json::to_vec_pretty(&libraries::bill(&libraries))?;
-        write(&shipped.folder.join(format!("rmq-{VERSION}.cdx.json")), &bill)?;
+        write(&artifacts.dir.join(format!("rmq-{VERSION}-image.tar")), &image)?;
+        let sbom = serde_json::to_vec_pretty(&libraries::sbom(&libraries))?;
+        write(&artifacts.dir.join(format!("rmq-{VERSION}.cdx.json")), &sbom)?;
     }
-    Ok(shipped)
+    Ok(artifacts)
 }
 
 /// Builds every package for these platforms. Releases pass the third-party licences as `notices`.
 ///
 /// Packages that run on this machine are also written as directories.
-pub fn make(profile: Profile, systems: &[System], notices: Option<&str>) -> Result<Shipped> {
-    let folder = build::target().join("packages").join(profile.name());
-    build::emptied(&folder)?;
-    for kind in contents::kinds(systems) {
-        let mut package = kind.filled(profile)?;
+pub fn make(profile: Profile, platforms: &[Platform], notices: Option<&str>) -> Result<Artifacts> {
+    let dir = build::target().join("packages").join(profile.name());
+    build::recreate_dir(&dir)?;
+    for spec in contents::package_specs(platforms) {
+        let mut package = spec.assemble(profile)?;
         if let Some(notices) = notices {
             package.add("NOTICES.txt", Mode::Plain, notices);
         }
-        write(&folder.join(kind.archive()), &package.archive(kind.root)?)?;
-        if kind.system.is_none_or(|system| System::here().is_ok_and(|here| system == here)) {
-            package.write(&folder)?;
+        write(&dir.join(spec.archive()), &package.archive(spec.root)?)?;
+        if spec.platform.is_none_or(|platform| Platform::host().is_ok_and(|host| platform == host)) {
+            package.write(&dir)?;
         }
     }
-    Ok(Shipped { folder })
+    Ok(Artifacts { dir })
 }
 
 /// Builds one package's archive, extracts it below target/packages/`subdir`, and returns the package's directory.
 ///
 /// Conformance tests use this, so that they get their files the same way as users do.
-pub fn unpacked(name: &str, profile: Profile, asker: &str) -> Result<PathBuf> {
-    let kind = Kind::named(name)?;
-    let parent = build::target().join("packages").join(asker);
-    package::unpack(&kind.filled(profile)?.archive(kind.root)?, kind.root, &parent, name)
+pub fn unpacked(name: &str, profile: Profile, subdir: &str) -> Result<PathBuf> {
+    let spec = PackageSpec::named(name)?;
+    let parent = build::target().join("packages").join(subdir);
+    package::unpack(&spec.assemble(profile)?.archive(spec.root)?, spec.root, &parent, name)
 }
 
 /// Builds one package, and writes its archive to a directory under its release file name.
-pub fn archive(name: &str, profile: Profile, folder: &Path) -> Result<()> {
-    let kind = Kind::named(name)?;
-    write(&folder.join(kind.archive()), &kind.filled(profile)?.archive(kind.root)?)
+pub fn archive(name: &str, profile: Profile, dir: &Path) -> Result<()> {
+    let spec = PackageSpec::named(name)?;
+    write(&dir.join(spec.archive()), &spec.assemble(profile)?.archive(spec.root)?)
 }
 
 /// Returns a checksum as `sha256sum` prints it.
-fn sum_of(bytes: &[u8]) -> String {
+fn sha256_hex(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().fold(String::new(), |mut hex, byte| {
         let _ = write!(hex, "{byte:02x}");
         hex

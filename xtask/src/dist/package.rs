@@ -29,7 +29,7 @@ impl Mode {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Root {
     /// In a directory named after the package, as Helm expects.
-    Folder,
+    Directory,
     /// At the top level, as krew expects.
     Top,
 }
@@ -63,30 +63,30 @@ impl Package {
 
     /// Writes the files to a subdirectory of `parent` that is named after the package, and returns its path.
     pub fn write(&self, parent: &Path) -> Result<PathBuf> {
-        let folder = parent.join(self.name);
+        let dir = parent.join(self.name);
         for (path, (mode, bytes)) in &self.files {
-            let path = folder.join(path);
-            std::fs::create_dir_all(path.parent().unwrap_or(&folder))?;
+            let path = dir.join(path);
+            std::fs::create_dir_all(path.parent().unwrap_or(&dir))?;
             std::fs::write(&path, bytes).with_context(|| format!("cannot write {}", path.display()))?;
             set_mode(&path, *mode)?;
         }
-        Ok(folder)
+        Ok(dir)
     }
 
     /// Returns a gzipped tar archive that depends only on the files, not on the time, host or user.
     pub fn archive(&self, root: Root) -> Result<Vec<u8>> {
         let gzip = GzBuilder::new().mtime(0).operating_system(255).write(Vec::new(), Compression::best());
         let prefix = match root {
-            Root::Folder => format!("{}/", self.name),
+            Root::Directory => format!("{}/", self.name),
             Root::Top => String::new(),
         };
         let files = self.files.iter().map(|(path, (mode, bytes))| (format!("{prefix}{path}"), *mode, bytes.as_slice()));
-        Ok(tar_of(files, gzip)?.finish()?)
+        Ok(write_tar(files, gzip)?.finish()?)
     }
 }
 
 /// Writes a tar archive of these files, with zero owners and timestamps.
-pub fn tar_of<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])>, out: W) -> Result<W> {
+pub fn write_tar<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])>, out: W) -> Result<W> {
     let mut archive = tar::Builder::new(out);
     for (path, mode, bytes) in files {
         let mut header = tar::Header::new_ustar();
@@ -102,12 +102,12 @@ pub fn tar_of<'a, W: Write>(files: impl Iterator<Item = (String, Mode, &'a [u8])
 
 /// Extracts an archive to `parent/name`, replacing earlier contents, and returns that directory.
 pub fn unpack(archive: &[u8], root: Root, parent: &Path, name: &str) -> Result<PathBuf> {
-    let folder = parent.join(name);
-    crate::support::build::emptied(&folder)?;
-    let place = if root == Root::Folder { parent } else { &folder };
+    let dir = parent.join(name);
+    crate::support::build::recreate_dir(&dir)?;
+    let destination = if root == Root::Directory { parent } else { &dir };
     let mut files = tar::Archive::new(flate2::read::GzDecoder::new(archive));
-    files.unpack(place).with_context(|| format!("cannot unpack {name} in {}", place.display()))?;
-    Ok(folder)
+    files.unpack(destination).with_context(|| format!("cannot unpack {name} in {}", destination.display()))?;
+    Ok(dir)
 }
 
 #[cfg(unix)]
@@ -136,15 +136,15 @@ mod tests {
     }
 
     #[test]
-    fn the_same_files_make_the_same_archive_in_any_order() {
-        let archive = |paths: &[&str]| package(paths).archive(Root::Folder).unwrap();
+    fn archive_is_independent_of_insertion_order() {
+        let archive = |paths: &[&str]| package(paths).archive(Root::Directory).unwrap();
         assert_eq!(archive(&["plugin.yaml", "bin/rmq", "a"]), archive(&["a", "plugin.yaml", "bin/rmq"]));
         assert_ne!(archive(&["a"]), archive(&["b"]));
     }
 
     #[test]
-    fn nothing_of_this_machine_enters_an_archive() {
-        let bytes = package(&["plugin.yaml", "bin/rmq"]).archive(Root::Folder).unwrap();
+    fn archive_contains_no_host_metadata() {
+        let bytes = package(&["plugin.yaml", "bin/rmq"]).archive(Root::Directory).unwrap();
         // The timestamp and operating system fields of the gzip header.
         assert_eq!((&bytes[4..8], bytes[9]), (&[0; 4][..], 255));
         let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&bytes[..]));
@@ -158,12 +158,12 @@ mod tests {
             assert_eq!((header.username(), header.groupname()), (Ok(Some("")), Ok(Some(""))));
             seen.push((entry.path().unwrap().display().to_string(), header.mode().unwrap(), text));
         }
-        let want = ["bin/rmq", "plugin.yaml"].map(|path| (format!("rmq/{path}"), 0o755, format!("#!{path}")));
-        assert_eq!(seen, want);
+        let expected = ["bin/rmq", "plugin.yaml"].map(|path| (format!("rmq/{path}"), 0o755, format!("#!{path}")));
+        assert_eq!(seen, expected);
     }
 
     #[test]
-    fn a_package_holds_the_licence_from_the_start() {
+    fn new_package_contains_the_licence() {
         let package = Package::new("rmq").unwrap();
         let licence = String::from_utf8_lossy(&package.files["LICENSE"].1);
         assert!(licence.trim_start().starts_with("Apache License"));

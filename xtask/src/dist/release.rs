@@ -9,64 +9,64 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use super::{CHECKSUMS, VERSION, sum_of, with_version, write};
+use super::{CHECKSUMS, VERSION, sha256_hex, with_version, write};
 use crate::process;
 
 /// The file name of the krew manifest.
-const KREW: &str = "rmq.yaml";
+const KREW_MANIFEST: &str = "rmq.yaml";
 /// The extensions of the files that signing creates.
-const SIGNED: [&str; 3] = ["prov", "asc", "gpg"];
+const SIGNATURE_EXTENSIONS: [&str; 3] = ["prov", "asc", "gpg"];
 /// The metadata files of Helm plugins and charts.
 const METADATA: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
 
 /// Runs the task, and prints the checksums.
 pub fn run(args: &[String]) -> Result<()> {
-    let (folder, url, key) = match args {
-        [folder, url] => (Path::new(folder), url, None),
-        [folder, url, key] => (Path::new(folder), url, Some(key)),
-        _ => bail!("usage: cargo xtask release FOLDER https://… [KEY]"),
+    let (dir, url, key) = match args {
+        [dir, url] => (Path::new(dir), url, None),
+        [dir, url, key] => (Path::new(dir), url, Some(key)),
+        _ => bail!("usage: cargo xtask release DIR https://… [KEY]"),
     };
-    ensure!(url.starts_with("https://"), "the address of the archives begins with https://, unlike {url}");
-    finish(folder, Some(url.trim_end_matches('/')), key.map(String::as_str))?;
-    print!("{}", fs::read_to_string(folder.join(CHECKSUMS))?);
+    ensure!(url.starts_with("https://"), "the download URL must start with https://, found {url}");
+    finish(dir, Some(url.trim_end_matches('/')), key.map(String::as_str))?;
+    print!("{}", fs::read_to_string(dir.join(CHECKSUMS))?);
     Ok(())
 }
 
 /// Writes the checksums. With a download `url`, also writes the krew manifest; with a `key`, also the signatures.
-pub fn finish(folder: &Path, url: Option<&str>, key: Option<&str>) -> Result<()> {
-    let mut sums = sums(folder)?;
+pub fn finish(dir: &Path, url: Option<&str>, key: Option<&str>) -> Result<()> {
+    let mut sums = sums(dir)?;
     if let Some(url) = url {
         let manifest = krew_manifest(&sums, url)?;
-        write(&folder.join(KREW), manifest.as_bytes())?;
-        sums.insert(KREW.to_owned(), sum_of(manifest.as_bytes()));
+        write(&dir.join(KREW_MANIFEST), manifest.as_bytes())?;
+        sums.insert(KREW_MANIFEST.to_owned(), sha256_hex(manifest.as_bytes()));
     }
     let mut lines = String::new();
     for (name, sum) in &sums {
         let _ = writeln!(lines, "{sum}  {name}");
     }
-    write(&folder.join(CHECKSUMS), lines.as_bytes())?;
+    write(&dir.join(CHECKSUMS), lines.as_bytes())?;
     let Some(key) = key else { return Ok(()) };
     for (name, sum) in sums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz"))) {
-        if let Some(metadata) = metadata(&folder.join(name))? {
+        if let Some(metadata) = metadata(&dir.join(name))? {
             // A Helm provenance file has the metadata, then `...`, then the checksums.
             let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{sum}\n");
-            write(&folder.join(format!("{name}.prov")), &gpg(key, "--clearsign", text.into())?)?;
+            write(&dir.join(format!("{name}.prov")), &gpg(key, "--clearsign", text.into())?)?;
         }
     }
-    write(&folder.join(format!("{CHECKSUMS}.asc")), &gpg(key, "--detach-sign", lines.into())?)?;
+    write(&dir.join(format!("{CHECKSUMS}.asc")), &gpg(key, "--detach-sign", lines.into())?)?;
     let mut export = Command::new("gpg");
-    write(&folder.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", key]))?)
+    write(&dir.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", key]))?)
 }
 
 /// Returns the checksum of each release file, excluding checksums and signatures.
-fn sums(folder: &Path) -> Result<BTreeMap<String, String>> {
+fn sums(dir: &Path) -> Result<BTreeMap<String, String>> {
     let mut sums = BTreeMap::new();
-    for entry in fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))? {
+    for entry in fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let is_signature = path.extension().is_some_and(|ending| SIGNED.iter().any(|signed| ending == *signed));
+        let is_signature = path.extension().is_some_and(|suffix| SIGNATURE_EXTENSIONS.iter().any(|signed| suffix == *signed));
         if path.is_file() && name != CHECKSUMS && !is_signature {
-            sums.insert(name, sum_of(&fs::read(&path)?));
+            sums.insert(name, sha256_hex(&fs::read(&path)?));
         }
     }
     Ok(sums)
@@ -77,15 +77,15 @@ fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
     // On GitHub, the release URL starts with the project's home page.
     let home = url.split("/releases/").next().unwrap_or(url);
     let template = with_version("packaging/krew/rmq.yaml")?.replace("{url}", url).replace("{home}", home);
-    let (head, platform) = template.split_once("  - selector").context("the manifest for krew has no platform")?;
+    let (head, entry_template) = template.split_once("  - selector").context("the krew manifest template has no platform entry")?;
     let mut manifest = head.to_owned();
     for (archive, sum) in sums {
-        let Some(system) = archive.strip_prefix(&format!("kubectl-rmq-{VERSION}-")) else { continue };
-        let system = system.strip_suffix(".tar.gz").and_then(|system| system.split_once('-'));
-        let (os, arch) = system.with_context(|| format!("{archive} names no system"))?;
-        let ending = if os == "windows" { ".exe" } else { "" };
-        let known = [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", sum), ("{exe}", ending)];
-        let entry = known.iter().fold(platform.to_owned(), |text, (place, word)| text.replace(place, word));
+        let Some(platform) = archive.strip_prefix(&format!("kubectl-rmq-{VERSION}-")) else { continue };
+        let platform = platform.strip_suffix(".tar.gz").and_then(|platform| platform.split_once('-'));
+        let (os, arch) = platform.with_context(|| format!("{archive} names no platform"))?;
+        let suffix = if os == "windows" { ".exe" } else { "" };
+        let substitutions = [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", sum), ("{exe}", suffix)];
+        let entry = substitutions.iter().fold(entry_template.to_owned(), |text, (placeholder, value)| text.replace(placeholder, value));
         let _ = write!(manifest, "  - selector{entry}");
     }
     Ok(manifest)
@@ -104,8 +104,8 @@ fn metadata(archive: &Path) -> Result<Option<String>> {
     Ok(None)
 }
 
-fn gpg(key: &str, how: &str, text: Vec<u8>) -> Result<Vec<u8>> {
+fn gpg(key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
     let mut gpg = Command::new("gpg");
-    gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", key, how]);
-    process::filtered(&mut gpg, text)
+    gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", key, mode]);
+    process::output_with_input(&mut gpg, text)
 }

@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 
-use super::{NAMES, first_difference, same::PRELUDE, start};
+use super::{NAMES, first_difference, shell::PRELUDE, start};
 use crate::support::build::{self, Profile};
 
 /// Mounts a small tmpfs at `disk`, and defines `fill`, which uses up its space.
@@ -59,29 +59,29 @@ const SCRIPTS: &[(&str, &[&str])] = &[
 pub fn check() -> Result<()> {
     let launcher = super::build(Profile::Dev)?.join(NAMES[0]);
     let native = build::native("rmq", Profile::Dev)?;
-    for (script, want) in SCRIPTS {
+    for (script, expected) in SCRIPTS {
         let (native, launcher) = (run(&native, script)?, run(&launcher, script)?);
         let mut rest = native.as_str();
-        for part in *want {
+        for part in *expected {
             rest = rest
                 .split_once(part)
-                .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", start(&native)))?
+                .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", excerpt(&native)))?
                 .1;
         }
         ensure!(native == launcher, "{script}\n{}", first_difference(&native, &launcher));
     }
-    println!("    {} scripts with full disks, mounts and the like", SCRIPTS.len());
+    println!("    {} scripts with full disks, bind mounts and immutable files", SCRIPTS.len());
     Ok(())
 }
 
 /// Runs a script in a new directory, and returns its output.
 fn run(program: &Path, script: &str) -> Result<String> {
-    let folder = std::env::temp_dir().join(format!("rmq-faults-{}", std::process::id()));
-    fs::create_dir(&folder)?;
+    let dir = std::env::temp_dir().join(format!("rmq-faults-{}", std::process::id()));
+    fs::create_dir(&dir)?;
     let mut command = Command::new("unshare");
     command.args(["--mount", "timeout", "60", "bash", "--norc", "--noprofile", "-c"]);
     command.arg(format!("{PRELUDE}{DISK}{script}\necho \"code $?\"")).env("PROGRAM", program).env("LC_ALL", "C");
-    let output = command.current_dir(&folder).stdin(Stdio::null()).output().context("cannot start unshare")?;
-    fs::remove_dir_all(&folder)?;
+    let output = command.current_dir(&dir).stdin(Stdio::null()).output().context("cannot start unshare")?;
+    fs::remove_dir_all(&dir)?;
     Ok(String::from_utf8(output.stdout)?)
 }

@@ -27,12 +27,12 @@ const SESSIONS: &[(&str, &str, &str)] = &[
 
 /// Runs every session with both programs.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
-    for (call, typed, want) in SESSIONS {
+    for (call, typed, expected) in SESSIONS {
         let (native, launcher) = (session(native, call, typed)?, session(launcher, call, typed)?);
-        ensure!(native.contains(want), "`{call}` on a terminal shows no `{want}`, but\n{}", start(&native));
+        ensure!(native.contains(expected), "`{call}` on a terminal shows no `{expected}`, but\n{}", excerpt(&native));
         ensure!(native == launcher, "`{call}` on a terminal: {}", first_difference(&native, &launcher));
     }
-    println!("    {} sessions on a terminal, the same in the launcher as in the native program", SESSIONS.len());
+    println!("    {} terminal sessions are the same with the launcher and the native program", SESSIONS.len());
     Ok(())
 }
 
@@ -49,9 +49,9 @@ fn session(program: &Path, call: &str, typed: &str) -> Result<String> {
     drop((command, terminal.slave));
     let mut master = File::from(terminal.master);
     master.write_all(typed.as_bytes())?;
-    let mut seen = Vec::new();
+    let mut output = Vec::new();
     // The read ends when the other side of the terminal is closed. Linux reports that as an error.
-    let _ = master.read_to_end(&mut seen);
+    let _ = master.read_to_end(&mut output);
     let status = child.wait()?;
-    Ok(format!("{}\n{status}", String::from_utf8_lossy(&seen)))
+    Ok(format!("{}\n{status}", String::from_utf8_lossy(&output)))
 }

@@ -27,7 +27,7 @@ pub enum Kind {
 
 impl Packages {
     /// Detects the distribution, and whether this process runs as root.
-    pub fn here() -> Self {
+    pub fn host() -> Self {
         let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
         let apt = is_debian_like(&release) && process::is_available("apt-get");
         Self { kind: kind(apt, nix::unistd::Uid::effective().is_root()), updated: Cell::new(false) }
@@ -53,9 +53,9 @@ impl Packages {
     }
 
     /// Returns the instruction that tells a user how to install the packages.
-    pub fn line(&self, program: &str, packages: &[&str]) -> String {
+    pub fn install_hint(&self, program: &str, packages: &[&str]) -> String {
         match self.kind {
-            Kind::Other => format!("install {program} from its makers or with the system's package manager"),
+            Kind::Other => format!("install {program} from upstream or with the system's package manager"),
             Kind::Apt | Kind::AptAsRoot => format!("sudo apt-get install {}", packages.join(" ")),
         }
     }
@@ -95,8 +95,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn knows_debian_and_its_children() {
-        for (release, want) in [
+    fn detects_debian_and_its_derivatives() {
+        for (release, expected) in [
             ("NAME=\"Debian GNU/Linux\"\nID=debian\n", true),
             ("ID=ubuntu\nID_LIKE=debian\n", true),
             ("ID=linuxmint\nID_LIKE=\"ubuntu debian\"\n", true),
@@ -104,19 +104,19 @@ mod tests {
             ("ID=alpine\n", false),
             ("", false),
         ] {
-            assert_eq!(is_debian_like(release), want, "{release:?}");
+            assert_eq!(is_debian_like(release), expected, "{release:?}");
         }
     }
 
     #[test]
     fn only_root_on_debian_installs() {
-        for (apt, root, want) in [
+        for (apt, root, expected) in [
             (true, true, Kind::AptAsRoot),
             (true, false, Kind::Apt),
             (false, true, Kind::Other),
             (false, false, Kind::Other),
         ] {
-            assert_eq!(kind(apt, root), want, "apt {apt}, root {root}");
+            assert_eq!(kind(apt, root), expected, "apt {apt}, root {root}");
         }
     }
 }

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use super::Lack;
+use super::Unmet;
 use super::apt::Packages;
 use crate::process;
 
@@ -19,24 +19,24 @@ const PACKAGES: [&str; 2] = ["chromium", "fonts-noto-cjk"];
 /// Returns the path of the browser.
 pub fn program() -> Result<PathBuf> {
     let named = std::env::var_os(VARIABLE).map(PathBuf::from);
-    named.filter(works).or_else(found).context("no Chromium on the path")
+    named.filter(works).or_else(find_on_path).context("no Chromium on the PATH")
 }
 
-pub(super) fn provide(packages: &Packages) -> Result<(), Lack> {
+pub(super) fn satisfy(packages: &Packages) -> Result<(), Unmet> {
     if program().is_ok() {
         return Ok(());
     }
-    let how = format!("{}, or name one in {VARIABLE}", packages.line("Chromium", &PACKAGES));
+    let remedy = format!("{}, or set its path in {VARIABLE}", packages.install_hint("Chromium", &PACKAGES));
     if !packages.may_install() {
-        return Err(Lack { why: "no Chromium on the path".into(), how });
+        return Err(Unmet { reason: "no Chromium on the PATH".into(), remedy });
     }
     match packages.install(&PACKAGES).and_then(|()| program()) {
         Ok(_) => Ok(()),
-        Err(error) => Err(Lack { why: format!("Chromium cannot be installed: {error:#}"), how }),
+        Err(error) => Err(Unmet { reason: format!("Chromium cannot be installed: {error:#}"), remedy }),
     }
 }
 
-fn found() -> Option<PathBuf> {
+fn find_on_path() -> Option<PathBuf> {
     PROGRAMS.into_iter().filter_map(process::find).find(works)
 }
 

@@ -23,7 +23,7 @@ pub const FIREFOX: &str = "firefox-esr";
 
 /// Something that a step requires of the host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Need {
+pub enum Prerequisite {
     /// The wasm targets and components of rust-toolchain.toml.
     RustToolchain,
     /// A C compiler, which links every Rust program.
@@ -68,56 +68,56 @@ pub enum Need {
 
 /// A prerequisite that is not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lack {
+pub struct Unmet {
     /// What is missing or too old.
-    pub why: String,
+    pub reason: String,
     /// How the user can fix it.
-    pub how: String,
+    pub remedy: String,
 }
 
-impl fmt::Display for Lack {
+impl fmt::Display for Unmet {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{} ({})", self.why, self.how)
+        write!(out, "{} ({})", self.reason, self.remedy)
     }
 }
 
 /// Installs missing prerequisites if possible, and fails if one remains unmet.
-pub fn demand(needs: &[Need]) -> anyhow::Result<()> {
-    if let Err(lack) = Needs::new().provide(needs) {
-        bail!("{lack}");
+pub fn require(prerequisites: &[Prerequisite]) -> anyhow::Result<()> {
+    if let Err(unmet) = Checker::new().satisfy(prerequisites) {
+        bail!("{unmet}");
     }
     Ok(())
 }
 
 /// Checks prerequisites, and caches each result for the rest of the run.
-pub struct Needs {
+pub struct Checker {
     packages: Packages,
-    known: RefCell<BTreeMap<Need, Result<(), Lack>>>,
+    known: RefCell<BTreeMap<Prerequisite, Result<(), Unmet>>>,
 }
 
-impl Needs {
+impl Checker {
     pub fn new() -> Self {
-        Self { packages: Packages::here(), known: RefCell::default() }
+        Self { packages: Packages::host(), known: RefCell::default() }
     }
 
     /// Installs missing prerequisites if possible, and returns the first one that remains unmet.
-    pub fn provide(&self, needs: &[Need]) -> Result<(), Lack> {
-        needs.iter().try_for_each(|need| self.provide_one(*need))
+    pub fn satisfy(&self, prerequisites: &[Prerequisite]) -> Result<(), Unmet> {
+        prerequisites.iter().try_for_each(|prerequisite| self.satisfy_one(*prerequisite))
     }
 
-    fn provide_one(&self, need: Need) -> Result<(), Lack> {
-        if let Some(known) = self.known.borrow().get(&need) {
+    fn satisfy_one(&self, prerequisite: Prerequisite) -> Result<(), Unmet> {
+        if let Some(known) = self.known.borrow().get(&prerequisite) {
             return known.clone();
         }
-        let found = match need {
-            Need::RustToolchain => rust::provide(),
-            Need::Namespaces => namespaces::provide(&self.packages),
-            Need::RealNodes => real_nodes::provide(&self.packages),
-            Need::Chromium => chromium::provide(&self.packages),
-            _ => PROGRAMS.iter().filter(|program| program.need == need).try_for_each(|one| one.provide(&self.packages)),
+        let detected = match prerequisite {
+            Prerequisite::RustToolchain => rust::satisfy(),
+            Prerequisite::Namespaces => namespaces::satisfy(&self.packages),
+            Prerequisite::RealNodes => real_nodes::satisfy(&self.packages),
+            Prerequisite::Chromium => chromium::satisfy(&self.packages),
+            _ => PROGRAMS.iter().filter(|program| program.prerequisite == prerequisite).try_for_each(|item| item.satisfy(&self.packages)),
         };
-        self.known.borrow_mut().insert(need, found.clone());
-        found
+        self.known.borrow_mut().insert(prerequisite, detected.clone());
+        detected
     }
 }
 
@@ -129,40 +129,40 @@ enum Decision {
     /// The package manager offers a suitable version.
     Install,
     /// No suitable version is available.
-    Lack,
+    Unavailable,
 }
 
 /// Calls `offered`, which queries the package manager, only if the installed version is missing or too old.
-fn decide(found: Option<Version>, least: Version, offered: impl FnOnce() -> Option<Version>) -> Decision {
-    if found.is_some_and(|version| version >= least) {
+fn decide(detected: Option<Version>, min_version: Version, offered: impl FnOnce() -> Option<Version>) -> Decision {
+    if detected.is_some_and(|version| version >= min_version) {
         return Decision::Use;
     }
-    if offered().is_some_and(|version| version >= least) { Decision::Install } else { Decision::Lack }
+    if offered().is_some_and(|version| version >= min_version) { Decision::Install } else { Decision::Unavailable }
 }
 
 impl Requirement {
-    fn provide(&self, packages: &Packages) -> Result<(), Lack> {
-        let found = self.find();
-        match decide(found, self.least, || self.offered(packages)) {
+    fn satisfy(&self, packages: &Packages) -> Result<(), Unmet> {
+        let detected = self.find();
+        match decide(detected, self.min_version, || self.offered(packages)) {
             Decision::Use => Ok(()),
-            Decision::Lack => Err(self.lack(found, packages)),
+            Decision::Unavailable => Err(self.unmet(detected, packages)),
             Decision::Install => self.install(packages),
         }
     }
 
-    fn install(&self, packages: &Packages) -> Result<(), Lack> {
-        let how = packages.line(self.name, self.packages);
-        packages.install(self.packages).map_err(|error| Lack { why: format!("{error:#}"), how })?;
-        let found = self.find();
-        let met = found.is_some_and(|version| version >= self.least);
-        if met { Ok(()) } else { Err(self.lack(found, packages)) }
+    fn install(&self, packages: &Packages) -> Result<(), Unmet> {
+        let remedy = packages.install_hint(self.name, self.packages);
+        packages.install(self.packages).map_err(|error| Unmet { reason: format!("{error:#}"), remedy })?;
+        let detected = self.find();
+        let met = detected.is_some_and(|version| version >= self.min_version);
+        if met { Ok(()) } else { Err(self.unmet(detected, packages)) }
     }
 
     /// Returns the oldest version that the probes print, or `None` if one of them fails.
     fn find(&self) -> Option<Version> {
         let mut oldest = None;
         for probe in self.probes {
-            let version = version::parse(&printed(probe)?)?;
+            let version = version::parse(&probe_output(probe)?)?;
             oldest = Some(oldest.map_or(version, |known: Version| known.min(version)));
         }
         oldest
@@ -172,25 +172,25 @@ impl Requirement {
         if packages.may_install() { packages.candidate(self.packages[0]) } else { None }
     }
 
-    fn lack(&self, found: Option<Version>, packages: &Packages) -> Lack {
-        let wanted = match self.least {
+    fn unmet(&self, detected: Option<Version>, packages: &Packages) -> Unmet {
+        let required = match self.min_version {
             Version(0, 0) => self.name.to_owned(),
-            least => format!("{} {least} or later", self.name),
+            min_version => format!("{} {min_version} or later", self.name),
         };
-        let why = match found {
-            None => format!("no {wanted}"),
-            Some(version) => format!("{} is {version}, not {} or later", self.name, self.least),
+        let reason = match detected {
+            None => format!("no {required}"),
+            Some(version) => format!("{} is {version}, not {} or later", self.name, self.min_version),
         };
-        let how = match found {
-            None if !packages.may_install() => packages.line(&wanted, self.packages),
-            _ => format!("install {wanted} and put it on the PATH"),
+        let remedy = match detected {
+            None if !packages.may_install() => packages.install_hint(&required, self.packages),
+            _ => format!("install {required} and put it on the PATH"),
         };
-        Lack { why, how }
+        Unmet { reason, remedy }
     }
 }
 
 /// Returns a command's stdout and stderr (`java -version` uses stderr), or `None` if it fails.
-fn printed(call: &[&str]) -> Option<String> {
+fn probe_output(call: &[&str]) -> Option<String> {
     let (program, args) = call.split_first()?;
     let output = Command::new(program).args(args).stdin(Stdio::null()).output().ok()?;
     let text = [output.stdout, output.stderr].concat();
@@ -202,24 +202,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn decides_by_what_is_found_and_offered() {
+    fn decides_by_installed_and_offered_version() {
         let (old, new) = (Version(1, 19), Version(1, 26));
-        for (found, offered, want) in [
+        for (detected, offered, expected) in [
             (Some(new), None, Decision::Use),
             (Some(new), Some(new), Decision::Use),
             (Some(old), Some(new), Decision::Install),
-            (Some(old), Some(old), Decision::Lack),
-            (Some(old), None, Decision::Lack),
+            (Some(old), Some(old), Decision::Unavailable),
+            (Some(old), None, Decision::Unavailable),
             (None, Some(new), Decision::Install),
-            (None, Some(old), Decision::Lack),
-            (None, None, Decision::Lack),
+            (None, Some(old), Decision::Unavailable),
+            (None, None, Decision::Unavailable),
         ] {
-            assert_eq!(decide(found, new, || offered), want, "found {found:?}, offered {offered:?}");
+            assert_eq!(decide(detected, new, || offered), expected, "found {detected:?}, offered {offered:?}");
         }
     }
 
     #[test]
-    fn what_is_there_asks_no_package_manager() {
+    fn installed_program_does_not_query_the_package_manager() {
         decide(Some(Version(20, 1)), Version(20, 0), || panic!("asked"));
     }
 }

@@ -4,11 +4,11 @@ use std::process::{Command, Stdio};
 
 use super::apt::Packages;
 use super::version::Version;
-use super::{Lack, Need, Requirement};
+use super::{Unmet, Prerequisite, Requirement};
 
 /// The programs that create and configure namespaces.
 const PROGRAMS: Requirement = Requirement {
-    need: Need::Namespaces,
+    prerequisite: Prerequisite::Namespaces,
     name: "iproute2, nftables, util-linux, dig and OpenSSL",
     probes: &[
         &["ip", "-V"],
@@ -19,36 +19,36 @@ const PROGRAMS: Requirement = Requirement {
         &["dig", "-v"],
         &["openssl", "version"],
     ],
-    least: Version(0, 0),
+    min_version: Version(0, 0),
     packages: &["iproute2", "nftables", "util-linux", "bind9-dnsutils", "openssl"],
 };
 
 /// The first thing that the e2e runner does in new namespaces: create a bridge and an nftables table.
-const TRIAL: &str = "ip link add trial type bridge && nft add table ip trial";
+const PROBE: &str = "ip link add trial type bridge && nft add table ip trial";
 
 /// Checks that this process can create namespaces, and installs the programs for it.
-pub fn provide(packages: &Packages) -> Result<(), Lack> {
+pub fn satisfy(packages: &Packages) -> Result<(), Unmet> {
     let run_as_root = "run it as root on Linux, in a container with `--privileged`";
     if !cfg!(target_os = "linux") {
-        return Err(lack("no namespaces: this is not Linux", run_as_root));
+        return Err(unmet("no namespaces: this is not Linux", run_as_root));
     }
     if !nix::unistd::Uid::effective().is_root() {
-        return Err(lack("not root, which alone may make namespaces", run_as_root));
+        return Err(unmet("creating namespaces requires root", run_as_root));
     }
-    PROGRAMS.provide(packages)?;
+    PROGRAMS.satisfy(packages)?;
     let mut unshare = Command::new("unshare");
-    unshare.args(["--mount", "--uts", "--ipc", "--net", "--pid", "--fork", "sh", "-c", TRIAL]);
+    unshare.args(["--mount", "--uts", "--ipc", "--net", "--pid", "--fork", "sh", "-c", PROBE]);
     match unshare.stdin(Stdio::null()).output() {
         Ok(output) if output.status.success() => Ok(()),
         Ok(output) => {
-            let said = String::from_utf8_lossy(&output.stderr);
-            let first = said.lines().next().unwrap_or("no word of it");
-            Err(lack(&format!("the kernel allows no namespaces: {first}"), run_as_root))
+            let stderr = String::from_utf8_lossy(&output.stderr);
+            let first = stderr.lines().next().unwrap_or("no error message");
+            Err(unmet(&format!("the kernel allows no namespaces: {first}"), run_as_root))
         }
-        Err(error) => Err(lack(&format!("cannot run unshare: {error}"), run_as_root)),
+        Err(error) => Err(unmet(&format!("cannot run unshare: {error}"), run_as_root)),
     }
 }
 
-fn lack(why: &str, how: &str) -> Lack {
-    Lack { why: why.to_owned(), how: how.to_owned() }
+fn unmet(reason: &str, remedy: &str) -> Unmet {
+    Unmet { reason: reason.to_owned(), remedy: remedy.to_owned() }
 }

@@ -1,7 +1,7 @@
 //! The required programs, one per line: the commands that print a version, the minimum version, and Debian's packages.
 
 use super::FIREFOX;
-use super::Need::{
+use super::Prerequisite::{
     self, CCompiler, CrossCompilers, CxxCompiler, Emulators, Firefox, Go, Gpg, Jdk, Maven, Node, Npm, OpenSsl,
     Prometheus, Python, ShellCheck, Skopeo,
 };
@@ -9,11 +9,11 @@ use super::version::Version;
 
 /// A program that must be installed in a minimum version.
 pub struct Requirement {
-    pub need: Need,
+    pub prerequisite: Prerequisite,
     pub name: &'static str,
     /// Commands that print a version. Each must print at least `min_version`.
     pub probes: &'static [&'static [&'static str]],
-    pub least: Version,
+    pub min_version: Version,
     pub packages: &'static [&'static str],
 }
 
@@ -38,11 +38,11 @@ pub const PROGRAMS: &[Requirement] = &[
 ];
 
 const fn program(
-    need: Need,
+    prerequisite: Prerequisite,
     name: &'static str,
     probes: &'static [&'static [&'static str]],
-    least: Version,
+    min_version: Version,
     packages: &'static [&'static str],
 ) -> Requirement {
-    Requirement { need, name, probes, least, packages }
+    Requirement { prerequisite, name, probes, min_version, packages }
 }

@@ -3,42 +3,42 @@
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use super::Lack;
+use super::Unmet;
 use super::apt::Packages;
 use crate::process;
 
 /// What containerd does first: it mounts an overlay on a tmpfs, here also in a new cgroup namespace.
-const TRIAL: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
+const PROBE: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
                      mount -t overlay -o lowerdir=l,upperdir=u,workdir=w overlay m";
 
-pub fn provide(packages: &Packages) -> Result<(), Lack> {
-    let lack = |why: &str, how: &str| Err(Lack { why: why.to_owned(), how: how.to_owned() });
+pub fn satisfy(packages: &Packages) -> Result<(), Unmet> {
+    let unmet = |reason: &str, remedy: &str| Err(Unmet { reason: reason.to_owned(), remedy: remedy.to_owned() });
     if !process::is_available("micromamba") {
-        return lack(
+        return unmet(
             "no micromamba, which downloads the kubelet and JDK 8",
             "install micromamba and put it on the PATH",
         );
     }
     if !packages.may_install() || packages.candidate("containerd").is_none() {
-        return lack("no Debian package of containerd", "run it as root on Debian or Ubuntu");
+        return unmet("no Debian package of containerd", "run it as root on Debian or Ubuntu");
     }
     let privileged = "run it on Linux outside a container, or in one with `--privileged`";
     if !has_cgroups(Path::new("/sys/fs/cgroup")) {
-        return lack("no cgroups with the cpu, cpuset, memory and pids controllers can be created", privileged);
+        return unmet("no cgroups with the cpu, cpuset, memory and pids controllers can be created", privileged);
     }
-    let mut trial = Command::new("unshare");
-    trial.args(["--mount", "--cgroup", "sh", "-c", TRIAL]).stdin(Stdio::null()).stderr(Stdio::null());
-    if trial.status().is_ok_and(|status| status.success()) {
+    let mut probe = Command::new("unshare");
+    probe.args(["--mount", "--cgroup", "sh", "-c", PROBE]).stdin(Stdio::null()).stderr(Stdio::null());
+    if probe.status().is_ok_and(|status| status.success()) {
         return Ok(());
     }
-    lack("the kernel allows no cgroup namespace or overlay mount", privileged)
+    unmet("the kernel allows no cgroup namespace or overlay mount", privileged)
 }
 
 fn has_cgroups(mounts: &Path) -> bool {
     let is_writable = |path: &Path| nix::unistd::access(path, nix::unistd::AccessFlags::W_OK).is_ok();
     let delegated = std::fs::read_to_string(mounts.join("cgroup.subtree_control"));
     ["cpu", "cpuset", "memory", "pids"].into_iter().all(|controller| match &delegated {
-        Ok(v2) => v2.split_whitespace().any(|one| one == controller) && is_writable(mounts),
+        Ok(v2) => v2.split_whitespace().any(|item| item == controller) && is_writable(mounts),
         Err(_) => is_writable(&mounts.join(controller)),
     })
 }

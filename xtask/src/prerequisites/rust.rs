@@ -6,14 +6,14 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::Lack;
+use super::Unmet;
 use crate::process;
 
 /// The targets that the project builds for, in addition to the host.
 pub const TARGETS: [&str; 2] = ["wasm32-unknown-unknown", "wasm32-wasip1"];
 
 /// Installs missing targets and components, if rustup is available.
-pub fn provide() -> Result<(), Lack> {
+pub fn satisfy() -> Result<(), Unmet> {
     if missing().is_empty() {
         return Ok(());
     }
@@ -21,14 +21,14 @@ pub fn provide() -> Result<(), Lack> {
         eprintln!("    rustup toolchain install: {} missing", missing().join(", "));
         let mut install = Command::new("rustup");
         install.args(["toolchain", "install"]).env_remove("RUSTUP_TOOLCHAIN").current_dir(process::project_root());
-        process::output(&mut install).map_err(|error| lack(format!("{error:#}")))?;
+        process::output(&mut install).map_err(|error| unmet(format!("{error:#}")))?;
     }
     let missing = missing();
-    if missing.is_empty() { Ok(()) } else { Err(lack(format!("the Rust toolchain lacks {}", missing.join(", ")))) }
+    if missing.is_empty() { Ok(()) } else { Err(unmet(format!("the Rust toolchain lacks {}", missing.join(", ")))) }
 }
 
-fn lack(why: String) -> Lack {
-    Lack { why, how: "install rustup, then run `rustup toolchain install` in the project's root".into() }
+fn unmet(reason: String) -> Unmet {
+    Unmet { reason, remedy: "install rustup, then run `rustup toolchain install` in the project's root".into() }
 }
 
 fn missing() -> Vec<&'static str> {

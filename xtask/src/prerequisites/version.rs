@@ -17,7 +17,7 @@ impl fmt::Display for Version {
 
 /// Returns the first version in a program's output: `go version go1.26.8 linux/amd64` gives 1.26.
 pub fn parse(printed: &str) -> Option<Version> {
-    let plain = without_colours(printed);
+    let plain = strip_colours(printed);
     let start = plain.find(|c: char| c.is_ascii_digit())?;
     let mut numbers = plain[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next()?.split('.');
     let major = numbers.next()?.parse().ok()?;
@@ -32,7 +32,7 @@ pub fn parse_candidate(policy: &str) -> Option<Version> {
 }
 
 /// Removes ANSI colour codes, which Maven prints and which contain digits.
-fn without_colours(printed: &str) -> String {
+fn strip_colours(printed: &str) -> String {
     let mut plain = String::new();
     let mut parts = printed.split("\u{1b}[");
     plain.push_str(parts.next().unwrap_or_default());
@@ -47,8 +47,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_what_the_programs_print() {
-        for (printed, want) in [
+    fn parses_version_output() {
+        for (printed, expected) in [
             ("v20.20.2\n", Some(Version(20, 20))),
             ("go version go1.26.8 linux/amd64", Some(Version(1, 26))),
             ("go version go1.27rc1 linux/amd64", Some(Version(1, 27))),
@@ -59,19 +59,19 @@ mod tests {
             ("command not found", None),
             ("", None),
         ] {
-            assert_eq!(parse(printed), want, "{printed:?}");
+            assert_eq!(parse(printed), expected, "{printed:?}");
         }
     }
 
     #[test]
-    fn reads_what_apt_offers() {
-        for (policy, want) in [
+    fn parses_apt_candidate() {
+        for (policy, expected) in [
             ("golang-go:\n  Installed: (none)\n  Candidate: 2:1.19~1\n", Some(Version(1, 19))),
             ("nodejs:\n  Candidate: 20.19.2+dfsg-1\n", Some(Version(20, 19))),
             ("nodejs:\n  Candidate: (none)\n", None),
             ("", None),
         ] {
-            assert_eq!(parse_candidate(policy), want, "{policy:?}");
+            assert_eq!(parse_candidate(policy), expected, "{policy:?}");
         }
     }
 }

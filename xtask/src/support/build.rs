@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
-pub use common::directories::{emptied, target};
+pub use common::directories::{recreate_dir, target};
 
 use crate::process::{self, cargo};
-use crate::support::system::System;
-use crate::support::wasm_opt::{self, Aim};
+use crate::support::platform::Platform;
+use crate::support::wasm_opt::{self, Goal};
 
 /// A cargo profile of this workspace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,12 +41,12 @@ impl Profile {
     }
 
     /// Returns the profile's subdirectory in cargo's target directory.
-    fn folder(self) -> &'static str {
+    fn dir(self) -> &'static str {
         if self == Self::Dev { "debug" } else { self.name() }
     }
 
     /// Returns the profile of the web module that accompanies programs of this profile.
-    fn of_web_module(self) -> Self {
+    fn for_web_module(self) -> Self {
         match self {
             Self::Dev | Self::Release | Self::Guest => self,
             Self::Dist | Self::Web | Self::Plugin => Self::Web,
@@ -54,74 +54,74 @@ impl Profile {
     }
 
     /// Returns the profile for modules that a host compiles to machine code, which takes minutes for a debug build.
-    pub fn of_guest(self) -> Self {
+    pub fn for_guest(self) -> Self {
         if self == Self::Dev { Self::Guest } else { self }
     }
 }
 
 /// Creates an empty directory of this name in cargo's target directory.
-pub fn new_folder(name: &str) -> Result<PathBuf> {
-    let folder = target().join(name);
-    emptied(&folder)?;
-    Ok(folder)
+pub fn new_dir(name: &str) -> Result<PathBuf> {
+    let dir = target().join(name);
+    recreate_dir(&dir)?;
+    Ok(dir)
 }
 
 /// Extracts an archive with `tar`, as users do, into an emptied directory.
-pub fn unpack(archive: &Path, folder: &Path) -> Result<()> {
-    emptied(folder)?;
-    process::output(Command::new("tar").arg("-xf").arg(archive).arg("-C").arg(folder)).map(drop)
+pub fn unpack(archive: &Path, dir: &Path) -> Result<()> {
+    recreate_dir(dir)?;
+    process::output(Command::new("tar").arg("-xf").arg(archive).arg("-C").arg(dir)).map(drop)
 }
 
 /// Builds a program of the workspace for this machine and returns its path.
 pub fn native(package: &str, profile: Profile) -> Result<PathBuf> {
-    program(package, package, profile, System::here()?)
+    program(package, package, profile, Platform::host()?)
 }
 
 /// Builds a program for a platform and returns its path.
 ///
 /// Only [`Profile::Dist`] builds for the platform's portable target. The others use the faster host build.
-pub fn program(package: &str, name: &str, profile: Profile, system: System) -> Result<PathBuf> {
+pub fn program(package: &str, name: &str, profile: Profile, platform: Platform) -> Result<PathBuf> {
     let args = ["--package", package, "--bin", name];
-    let folder = if profile == Profile::Dist {
+    let dir = if profile == Profile::Dist {
         let mut cargo = cargo();
-        system.prepare(&mut cargo)?;
-        build_with(cargo, &[&args[..], &["--target", system.target]].concat(), profile)?;
-        target().join(system.target)
+        platform.prepare(&mut cargo)?;
+        build_with(cargo, &[&args[..], &["--target", platform.target]].concat(), profile)?;
+        target().join(platform.target)
     } else {
         build(&args, profile)?;
         target()
     };
-    Ok(folder.join(profile.folder()).join(format!("{name}{}", system.ending())))
+    Ok(dir.join(profile.dir()).join(format!("{name}{}", platform.suffix())))
 }
 
 /// Builds the command line for WASI and returns the path of the module.
 pub fn wasi(profile: Profile) -> Result<PathBuf> {
     build(&["--package", "rmq", "--bin", "rmq", "--target", "wasm32-wasip1"], profile)?;
-    Ok(target().join("wasm32-wasip1").join(profile.folder()).join("rmq.wasm"))
+    Ok(target().join("wasm32-wasip1").join(profile.dir()).join("rmq.wasm"))
 }
 
 /// Builds the WebAssembly plugin for Helm 4 and returns its path. Releases use [`Profile::Plugin`] and wasm-opt.
 pub fn helm_wasm(profile: Profile) -> Result<PathBuf> {
-    let profile = if profile == Profile::Dist { Profile::Plugin } else { profile.of_guest() };
+    let profile = if profile == Profile::Dist { Profile::Plugin } else { profile.for_guest() };
     build(&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], profile)?;
     let module = target().join("wasm32-wasip1").join(profile.name()).join("rmq_helm_wasm.wasm");
     if profile != Profile::Plugin {
         return Ok(module);
     }
-    let small = module.with_file_name("plugin.wasm");
-    wasm_opt::optimise(&module, &small, Aim::Size)?;
-    Ok(small)
+    let optimised = module.with_file_name("plugin.wasm");
+    wasm_opt::optimise(&module, &optimised, Goal::Size)?;
+    Ok(optimised)
 }
 
 /// Builds the test guest that tries to escape the sandbox, and returns the path of the module.
 pub fn hostile() -> Result<PathBuf> {
     build(&["--package", "hostile", "--target", "wasm32-wasip1"], Profile::Release)?;
-    Ok(target().join("wasm32-wasip1").join(Profile::Release.folder()).join("hostile.wasm"))
+    Ok(target().join("wasm32-wasip1").join(Profile::Release.dir()).join("hostile.wasm"))
 }
 
 /// The environment for which wasm-bindgen generates JavaScript bindings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Glue {
+pub enum BindgenTarget {
     /// Node.js, for tests.
     Node,
     /// The web UI, with TypeScript declarations.
@@ -130,39 +130,39 @@ pub enum Glue {
 
 /// Which functions the web module exports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Calls {
+pub enum Exports {
     /// Only the functions that the web UI needs for its first load.
-    Start,
+    Initial,
     /// All functions.
-    Whole,
+    All,
 }
 
-impl Calls {
+impl Exports {
     /// Returns the name of this variant's output directory.
-    pub fn folder(self) -> &'static str {
-        if self == Self::Start { "start" } else { "whole" }
+    pub fn dir(self) -> &'static str {
+        if self == Self::Initial { "start" } else { "whole" }
     }
 }
 
 /// Builds the web module and returns its path.
 ///
 /// Releases use [`Profile::Web`], because the module's size determines how fast the web UI loads.
-pub fn web_module(profile: Profile, calls: Calls) -> Result<PathBuf> {
-    let profile = profile.of_web_module();
-    let features: &[&str] = if calls == Calls::Start { &["--no-default-features"] } else { &[] };
+pub fn web_module(profile: Profile, exports: Exports) -> Result<PathBuf> {
+    let profile = profile.for_web_module();
+    let features: &[&str] = if exports == Exports::Initial { &["--no-default-features"] } else { &[] };
     build(&[&["--package", "rmq-web", "--target", "wasm32-unknown-unknown"], features].concat(), profile)?;
-    let module = target().join("wasm32-unknown-unknown").join(profile.folder()).join("rmq_web.wasm");
+    let module = target().join("wasm32-unknown-unknown").join(profile.dir()).join("rmq_web.wasm");
     // Cargo gives both variants the same path. Keep the file name, because the bindings are named after it.
-    let kept = target().join("web").join(profile.name()).join(calls.folder()).join("rmq_web.wasm");
-    std::fs::create_dir_all(kept.parent().unwrap_or(&kept))?;
-    std::fs::copy(&module, &kept).with_context(|| format!("cannot copy {}", module.display()))?;
-    Ok(kept)
+    let copy_path = target().join("web").join(profile.name()).join(exports.dir()).join("rmq_web.wasm");
+    std::fs::create_dir_all(copy_path.parent().unwrap_or(&copy_path))?;
+    std::fs::copy(&module, &copy_path).with_context(|| format!("cannot copy {}", module.display()))?;
+    Ok(copy_path)
 }
 
 /// Runs wasm-bindgen on a web module, which writes `rmq_web.js` and `rmq_web_bg.wasm` to a directory.
-pub fn glue(module: &Path, user: Glue, folder: &Path) -> Result<()> {
-    let user = if user == Glue::Page { "page" } else { "node" };
-    process::step("wasm-bindgen", || process::run(tool("glue", &[])?.arg(module).arg(folder).arg(user)))
+pub fn glue(module: &Path, environment: BindgenTarget, dir: &Path) -> Result<()> {
+    let environment = if environment == BindgenTarget::Page { "page" } else { "node" };
+    process::step("wasm-bindgen", || process::run(tool("glue", &[])?.arg(module).arg(dir).arg(environment)))
 }
 
 /// Builds the launcher's ahead-of-time compiler, and returns a command for it.

@@ -2,5 +2,5 @@
 
 pub mod build;
 pub mod npm;
-pub mod system;
+pub mod platform;
 pub mod wasm_opt;

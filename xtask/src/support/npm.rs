@@ -10,33 +10,33 @@ use sha2::{Digest, Sha256};
 use crate::process;
 
 /// Returns the source directory of the web UI.
-pub fn folder() -> PathBuf {
+pub fn dir() -> PathBuf {
     process::project_root().join("www")
 }
 
 /// Runs `npm ci`, unless the packages of the current lockfile are already installed.
 pub fn install() -> Result<()> {
     // Two steps can call this concurrently.
-    static ONE: Mutex<()> = Mutex::new(());
-    let _one = ONE.lock().unwrap_or_else(PoisonError::into_inner);
-    let folder = folder();
-    let lock = std::fs::read(folder.join("package-lock.json")).context("cannot read www/package-lock.json")?;
-    let wanted = format!("{:x?}\n", Sha256::digest(&lock));
-    let stamp = folder.join("node_modules/.rmq-lock");
-    if std::fs::read_to_string(&stamp).is_ok_and(|found| found == wanted) {
+    static LOCK: Mutex<()> = Mutex::new(());
+    let _guard = LOCK.lock().unwrap_or_else(PoisonError::into_inner);
+    let dir = dir();
+    let lock = std::fs::read(dir.join("package-lock.json")).context("cannot read www/package-lock.json")?;
+    let digest = format!("{:x?}\n", Sha256::digest(&lock));
+    let stamp = dir.join("node_modules/.rmq-lock");
+    if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == digest) {
         return Ok(());
     }
     process::step("npm ci", || {
         let mut npm = Command::new("npm");
-        npm.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(&folder);
+        npm.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(&dir);
         process::output(&mut npm).map(drop)
     })?;
-    Ok(std::fs::write(stamp, wanted)?)
+    Ok(std::fs::write(stamp, digest)?)
 }
 
 /// Returns a `node` command that runs in `www`.
 pub fn node(args: &[&str]) -> Command {
     let mut node = Command::new("node");
-    node.args(args).current_dir(folder());
+    node.args(args).current_dir(dir());
     node
 }

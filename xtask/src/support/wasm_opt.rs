@@ -19,14 +19,14 @@ const FEATURES: [&str; 6] = [
 
 /// What to minimise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Aim {
+pub enum Goal {
     /// The file size.
     Size,
     /// The size after gzip compression.
     CompressedSize,
 }
 
-impl Aim {
+impl Goal {
     /// Chosen by measuring both modules. Hoisting constants shrinks the file, but enlarges it after gzip. Sorting
     /// functions by name puts similar code together, which helps only gzip, as does rebuilding the control flow.
     ///
@@ -42,16 +42,16 @@ impl Aim {
 }
 
 /// Writes a smaller copy of a module to `to`.
-pub fn optimise(module: &Path, to: &Path, aim: Aim) -> Result<()> {
+pub fn optimise(module: &Path, to: &Path, goal: Goal) -> Result<()> {
     npm::install()?;
-    process::step(&format!("wasm-opt {}", aim.passes().join(" ")), || {
+    process::step(&format!("wasm-opt {}", goal.passes().join(" ")), || {
         let mut node = npm::node(&["node_modules/binaryen/bin/wasm-opt"]);
-        node.args(FEATURES).args(aim.passes()).arg(module).arg("-o").arg(to);
+        node.args(FEATURES).args(goal.passes()).arg(module).arg("-o").arg(to);
         process::output(&mut node)
     })?;
     let size = |path: &Path| std::fs::metadata(path).map(|metadata| metadata.len()).context("wasm-opt wrote nothing");
     let (before, after) = (size(module)?, size(to)?);
-    ensure!(after <= before, "wasm-opt made the module larger: {before} bytes, then {after}");
-    eprintln!("    {before} bytes, then {after}");
+    ensure!(after <= before, "wasm-opt made the module larger: from {before} to {after} bytes");
+    eprintln!("    from {before} to {after} bytes");
     Ok(())
 }

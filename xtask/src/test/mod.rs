@@ -12,60 +12,60 @@ use std::time::Instant;
 use anyhow::{Result, bail};
 
 use crate::bench::measure::cpu_of_children;
-use crate::prerequisites::Needs;
-use steps::{STEPS, Step, When};
-use summary::{Line, Outcome, Summary};
+use crate::prerequisites::Checker;
+use steps::{STEPS, Step, Suite};
+use summary::{StepResult, Outcome, Summary};
 
 /// Runs the steps of `cargo xtask test`, or those that the arguments name.
 pub fn test(args: &[String]) -> Result<()> {
-    run(&[When::Test], args)
+    run(&[Suite::Test], args)
 }
 
 /// Runs the steps of `cargo xtask prove`, or those that the arguments name.
 pub fn prove(args: &[String]) -> Result<()> {
     let (flags, rest): (Vec<String>, Vec<String>) = args.iter().cloned().partition(|arg| arg == "--all");
-    let long = if flags.is_empty() { When::ProveInShort } else { When::ProveAll };
-    run(&[When::Prove, long], &rest)
+    let long = if flags.is_empty() { Suite::ProveQuick } else { Suite::ProveAll };
+    run(&[Suite::Prove, long], &rest)
 }
 
 /// Runs steps and prints the summary.
 ///
 /// A step with unmet prerequisites is skipped. With `CI=true`, a skipped step fails the run.
-fn run(usual: &[When], args: &[String]) -> Result<()> {
+fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     if args == ["--list"] {
-        list(usual);
+        list(suites);
         return Ok(());
     }
-    let needs = Needs::new();
+    let checker = Checker::new();
     // Install all prerequisites before prefetching starts: two processes cannot install packages concurrently.
-    let steps: Vec<_> = chosen(usual, args)?.into_iter().map(|step| (step, needs.provide(step.needs).err())).collect();
-    let ahead =
-        fetch_ahead(steps.iter().filter(|(_, lack)| lack.is_none()).filter_map(|(step, _)| step.ahead).collect());
+    let steps: Vec<_> = select_steps(suites, args)?.into_iter().map(|step| (step, checker.satisfy(step.prerequisites).err())).collect();
+    let prefetch =
+        start_prefetch(steps.iter().filter(|(_, unmet)| unmet.is_none()).filter_map(|(step, _)| step.prefetch).collect());
     let mut summary = Summary::default();
     let count = steps.len();
-    for (number, (step, lack)) in steps.into_iter().enumerate() {
-        println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.proves);
-        summary.lines.push(timed(step.name, || lack.map_or_else(|| attempt(step), Outcome::Skipped))?);
+    for (number, (step, unmet)) in steps.into_iter().enumerate() {
+        println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.description);
+        summary.lines.push(timed(step.name, || unmet.map_or_else(|| run_step(step), Outcome::Skipped))?);
     }
     // Wait for the prefetch thread, which can outlive a step that failed early.
-    let _ = ahead.join();
+    let _ = prefetch.join();
     println!("\n{summary}");
     let strict = std::env::var_os("CI").is_some_and(|value| value == "true");
     if summary.is_success(strict) { Ok(()) } else { bail!("not every step passed") }
 }
 
 /// Runs a step, then prints and returns its outcome and duration.
-fn timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<Line> {
+fn timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
     let (start, cpu) = (Instant::now(), cpu_of_children()?);
     let outcome = run();
     let (seconds, cpu) = (start.elapsed().as_secs_f64(), cpu_of_children()?.saturating_sub(cpu).as_secs_f64());
-    let line = Line { name, seconds, cpu, outcome };
+    let line = StepResult { name, seconds, cpu, outcome };
     println!("    {}", line.text());
     Ok(line)
 }
 
 /// Builds the tools of later steps in the background. Errors are ignored: each step retries and reports its own.
-fn fetch_ahead(tasks: Vec<fn() -> Result<()>>) -> JoinHandle<()> {
+fn start_prefetch(tasks: Vec<fn() -> Result<()>>) -> JoinHandle<()> {
     std::thread::spawn(move || {
         for task in tasks {
             let _ = task();
@@ -73,24 +73,24 @@ fn fetch_ahead(tasks: Vec<fn() -> Result<()>>) -> JoinHandle<()> {
     })
 }
 
-fn list(usual: &[When]) {
+fn list(suites: &[Suite]) {
     for step in STEPS {
-        let mark = if usual.contains(&step.when) { '*' } else { ' ' };
-        println!("{mark} {:<18} {}", step.name, step.proves);
+        let mark = if suites.contains(&step.suite) { '*' } else { ' ' };
+        println!("{mark} {:<18} {}", step.name, step.description);
     }
-    println!("\n* runs without being named; any other can be named");
+    println!("\n* runs by default; name any other step to run it");
 }
 
-fn chosen(usual: &[When], names: &[String]) -> Result<Vec<&'static Step>> {
+fn select_steps(suites: &[Suite], names: &[String]) -> Result<Vec<&'static Step>> {
     if let Some(unknown) = names.iter().find(|name| STEPS.iter().all(|step| step.name != name.as_str())) {
         bail!("no step `{unknown}`; `--list` shows them");
     }
     let is_named = |step: &Step| names.iter().any(|name| *name == step.name);
-    let is_usual = |step: &Step| names.is_empty() && usual.contains(&step.when);
-    Ok(STEPS.iter().filter(|step| is_named(step) || is_usual(step)).collect())
+    let is_default = |step: &Step| names.is_empty() && suites.contains(&step.suite);
+    Ok(STEPS.iter().filter(|step| is_named(step) || is_default(step)).collect())
 }
 
-fn attempt(step: &Step) -> Outcome {
+fn run_step(step: &Step) -> Outcome {
     match catch_unwind(step.run) {
         Ok(Ok(())) => Outcome::Passed,
         Ok(Err(error)) => {
@@ -105,25 +105,25 @@ fn attempt(step: &Step) -> Outcome {
 mod tests {
     use super::*;
 
-    const SHORT: [When; 2] = [When::Prove, When::ProveInShort];
-    const LONG: [When; 2] = [When::Prove, When::ProveAll];
+    const SHORT: [Suite; 2] = [Suite::Prove, Suite::ProveQuick];
+    const LONG: [Suite; 2] = [Suite::Prove, Suite::ProveAll];
 
-    fn names(usual: &[When], args: &[&str]) -> Result<Vec<&'static str>> {
+    fn names(suites: &[Suite], args: &[&str]) -> Result<Vec<&'static str>> {
         let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
-        Ok(chosen(usual, &args)?.into_iter().map(|step| step.name).collect())
+        Ok(select_steps(suites, &args)?.into_iter().map(|step| step.name).collect())
     }
 
     #[test]
-    fn arguments_choose_the_steps_in_their_own_order() {
-        assert_eq!(names(&[When::Test], &["clippy", "fmt"]).unwrap(), ["fmt", "clippy"]);
+    fn named_steps_run_in_table_order() {
+        assert_eq!(names(&[Suite::Test], &["clippy", "fmt"]).unwrap(), ["fmt", "clippy"]);
         assert_eq!(names(&SHORT, &["parity-dist"]).unwrap(), ["parity-dist"]);
         assert!(names(&SHORT, &["clipy"]).unwrap_err().to_string().contains("no step `clipy`"));
     }
 
     #[test]
-    fn every_step_runs_without_being_named() {
+    fn every_step_belongs_to_a_suite() {
         let (test, short, long) =
-            (names(&[When::Test], &[]).unwrap(), names(&SHORT, &[]).unwrap(), names(&LONG, &[]).unwrap());
+            (names(&[Suite::Test], &[]).unwrap(), names(&SHORT, &[]).unwrap(), names(&LONG, &[]).unwrap());
         assert!(short.contains(&"e2e") && !short.contains(&"e2e-all"));
         assert!(long.contains(&"e2e-all") && !long.contains(&"e2e"));
         for step in STEPS {
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn a_step_that_panics_is_a_failed_step() {
-        let broken = steps::step("broken", When::Test, "nothing", &[], || panic!("on purpose"));
-        assert!(matches!(attempt(&broken), Outcome::Failed(_)));
+        let broken = steps::step("broken", Suite::Test, "nothing", &[], || panic!("on purpose"));
+        assert!(matches!(run_step(&broken), Outcome::Failed(_)));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::prerequisites::Lack;
+use crate::prerequisites::Unmet;
 
 /// The outcome of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,12 +11,12 @@ pub enum Outcome {
     /// A check failed, or the step could not complete.
     Failed(String),
     /// A prerequisite is missing.
-    Skipped(Lack),
+    Skipped(Unmet),
 }
 
 /// The result of one step.
 #[derive(Clone, Debug)]
-pub struct Line {
+pub struct StepResult {
     pub name: &'static str,
     /// Wall-clock time.
     pub seconds: f64,
@@ -25,14 +25,14 @@ pub struct Line {
     pub outcome: Outcome,
 }
 
-impl Line {
+impl StepResult {
     /// Formats this result as a row of the summary.
     pub fn text(&self) -> String {
         let Self { name, seconds, cpu, outcome } = self;
         let outcome = match outcome {
             Outcome::Passed => "passed".to_owned(),
             Outcome::Failed(error) => format!("FAILED: {}", first_line(error)),
-            Outcome::Skipped(lack) => format!("skipped: {lack}"),
+            Outcome::Skipped(unmet) => format!("skipped: {unmet}"),
         };
         format!("{name:<16} {seconds:>7.1} s  {cpu:>7.1} s of CPU  {outcome}")
     }
@@ -42,7 +42,7 @@ impl Line {
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
     /// The steps in the order in which they ran.
-    pub lines: Vec<Line>,
+    pub lines: Vec<StepResult>,
 }
 
 impl Summary {
@@ -79,18 +79,18 @@ mod tests {
     use super::*;
 
     fn summary(outcomes: &[Outcome]) -> Summary {
-        let line = |outcome: &Outcome| Line { name: "step", seconds: 1.25, cpu: 2.0, outcome: outcome.clone() };
+        let line = |outcome: &Outcome| StepResult { name: "step", seconds: 1.25, cpu: 2.0, outcome: outcome.clone() };
         Summary { lines: outcomes.iter().map(line).collect() }
     }
 
     fn skipped() -> Outcome {
-        Outcome::Skipped(Lack { why: "no Go 1.26 or later".into(), how: "install it".into() })
+        Outcome::Skipped(Unmet { reason: "no Go 1.26 or later".into(), remedy: "install it".into() })
     }
 
     #[test]
-    fn success_is_no_failure_and_in_ci_no_skip() {
+    fn failures_always_fail_and_skips_fail_in_ci() {
         let failed = Outcome::Failed("broken".into());
-        for (outcomes, at_home, in_ci) in [
+        for (outcomes, locally, in_ci) in [
             (vec![], true, true),
             (vec![Outcome::Passed], true, true),
             (vec![Outcome::Passed, skipped()], true, false),
@@ -98,12 +98,12 @@ mod tests {
             (vec![Outcome::Passed, failed], false, false),
         ] {
             let summary = summary(&outcomes);
-            assert_eq!((summary.is_success(false), summary.is_success(true)), (at_home, in_ci), "{outcomes:?}");
+            assert_eq!((summary.is_success(false), summary.is_success(true)), (locally, in_ci), "{outcomes:?}");
         }
     }
 
     #[test]
-    fn the_closing_line_counts_every_step_once() {
+    fn totals_count_every_step_once() {
         let failed = Outcome::Failed("cargo failed\nwith details".into());
         let text = summary(&[Outcome::Passed, failed, skipped(), Outcome::Passed]).to_string();
         let lines: Vec<&str> = text.lines().collect();

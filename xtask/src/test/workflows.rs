@@ -9,7 +9,7 @@ use crate::tools::go::{self, Compiler};
 
 /// Fails if a workflow is invalid.
 pub fn check() -> Result<()> {
-    let actionlint = go::installed("actionlint", go::ACTIONLINT, Compiler::Quick)?;
+    let actionlint = go::ensure_installed("actionlint", go::ACTIONLINT, Compiler::Unoptimised)?;
     // Disable the external linters, which are installed on some machines only.
     process::run(Command::new(actionlint).args(["-shellcheck=", "-pyflakes="]).current_dir(process::project_root()))
 }

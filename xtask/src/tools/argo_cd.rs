@@ -15,12 +15,12 @@ const APPLICATION: &str = "manifests/crds/application-crd.yaml";
 /// Returns the path of the cached CRD.
 pub fn application_crd() -> Result<PathBuf> {
     let name = Path::new(APPLICATION).file_name().context("a path without a name")?;
-    let folder = cache::keyed("argo-cd", &[MODULE, APPLICATION], |folder| {
+    let dir = cache::keyed("argo-cd", &[MODULE, APPLICATION], |dir| {
         process::step(&format!("go mod download {MODULE}"), || {
-            std::fs::copy(go::module(MODULE)?.join(APPLICATION), folder.join(name))
-                .context("no Application in it")
+            std::fs::copy(go::module(MODULE)?.join(APPLICATION), dir.join(name))
+                .context("the module has no Application CRD")
                 .map(drop)
         })
     })?;
-    Ok(folder.join(name))
+    Ok(dir.join(name))
 }

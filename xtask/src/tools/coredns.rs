@@ -40,9 +40,9 @@ fn sources() -> Result<PathBuf> {
     let mut go = Command::new("go");
     go.args(["list", "-m", "-f", "{{.Version}} {{.Dir}}", MODULE]).current_dir(kubernetes::sources());
     let printed = String::from_utf8(process::output(&mut go)?)?;
-    let (version, folder) = printed.trim().split_once(' ').context("go names no folder")?;
-    ensure!(version.starts_with(&format!("v{VERSION}.")), "the words are those of {VERSION}, but this is {version}");
-    Ok(folder.into())
+    let (version, dir) = printed.trim().split_once(' ').context("`go list` printed no directory")?;
+    ensure!(version.starts_with(&format!("v{VERSION}.")), "the plugin list is for CoreDNS {VERSION}, but go.mod pins {version}");
+    Ok(dir.into())
 }
 
 fn read(path: &Path) -> Result<String> {
@@ -57,25 +57,25 @@ fn quoted(text: &str, start: &str) -> BTreeSet<String> {
 
 /// Every option in the plugin's setup.go must be in `known`, and every known option must appear in the plugin's code.
 fn options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
-    let folder = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
-    let setup = read(&folder.join("setup.go"))?;
+    let dir = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
+    let setup = read(&dir.join("setup.go"))?;
     let setup: String = setup.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
     let known: Vec<&str> = known.split(' ').collect();
     let new: Vec<String> = quoted(&setup, "case \"")
         .into_iter()
         .filter(|word| !known.contains(&word.as_str()) && !ARGUMENTS.contains(&word.as_str()))
         .collect();
-    ensure!(new.is_empty(), "new: {new:?}");
+    ensure!(new.is_empty(), "unknown to rmq: {new:?}");
     let mut code = String::new();
-    for entry in std::fs::read_dir(&folder)? {
+    for entry in std::fs::read_dir(&dir)? {
         let path = entry?.path();
         let name = path.to_string_lossy();
         if name.ends_with(".go") && !name.ends_with("_test.go") {
             code += &read(&path)?;
         }
     }
-    let gone: Vec<&&str> = known.iter().filter(|word| !code.contains(&format!("\"{word}\""))).collect();
-    ensure!(gone.is_empty(), "gone: {gone:?}");
+    let removed: Vec<&&str> = known.iter().filter(|word| !code.contains(&format!("\"{word}\""))).collect();
+    ensure!(removed.is_empty(), "removed from CoreDNS: {removed:?}");
     Ok(())
 }
 
@@ -84,28 +84,28 @@ fn corefiles() -> Result<()> {
     let file = build::target().join("words.corefile");
     let cases: BTreeMap<String, Option<usize>> =
         serde_json::from_str(&read(&process::project_root().join(CASES))?).context(CASES)?;
-    let mut wrong = 0;
+    let mut failures = 0;
     for (corefile, line) in &cases {
         std::fs::write(&file, corefile.clone() + SENTINEL)?;
-        let ended = Command::new(&program).env_clear().arg("-conf").arg(&file).output()?;
-        let said = String::from_utf8_lossy(&[ended.stdout, ended.stderr].concat()).into_owned();
-        if stop(&said)? != *line {
-            eprintln!("{corefile}expected a stop at line {line:?}, but CoreDNS says: {said}");
-            wrong += 1;
+        let output = Command::new(&program).env_clear().arg("-conf").arg(&file).output()?;
+        let output_text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        if rejected_line(&output_text)? != *line {
+            eprintln!("{corefile}expected an error at line {line:?}, but CoreDNS says: {output_text}");
+            failures += 1;
         }
     }
-    println!("    {} Corefiles: {wrong} wrong", cases.len());
-    ensure!(wrong == 0, "CoreDNS stops elsewhere");
+    println!("    {} Corefiles: {failures} wrong", cases.len());
+    ensure!(failures == 0, "CoreDNS rejects other lines than expected");
     Ok(())
 }
 
 /// Returns the line that CoreDNS rejected, or `None` if it failed only on the sentinel or the missing API server.
-fn stop(said: &str) -> Result<Option<usize>> {
-    if said.contains("plugin/whoami") || said.contains("in-cluster") {
+fn rejected_line(output_text: &str) -> Result<Option<usize>> {
+    if output_text.contains("plugin/whoami") || output_text.contains("in-cluster") {
         return Ok(None);
     }
-    let place = said.split_once("words.corefile:").map(|(_, place)| place);
-    let line = place.and_then(|place| place.split(|c: char| !c.is_ascii_digit()).next());
+    let position = output_text.split_once("words.corefile:").map(|(_, position)| position);
+    let line = position.and_then(|position| position.split(|c: char| !c.is_ascii_digit()).next());
     let line = line.and_then(|line| line.parse().ok());
-    line.map(Some).with_context(|| format!("CoreDNS names no line: {said}"))
+    line.map(Some).with_context(|| format!("CoreDNS names no line: {output_text}"))
 }

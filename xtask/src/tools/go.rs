@@ -23,14 +23,14 @@ pub enum Compiler {
     /// Optimised, as users have it. Benchmarks must use this mode.
     Default,
     /// Unoptimised: compiles faster, but runs slower.
-    Quick,
+    Unoptimised,
 }
 
 impl Compiler {
     fn name(self) -> &'static str {
         match self {
             Self::Default => "default compiler flags",
-            Self::Quick => "unoptimised",
+            Self::Unoptimised => "unoptimised",
         }
     }
 }
@@ -42,13 +42,13 @@ pub fn version() -> Result<String> {
 }
 
 /// Makes the compiler collect garbage less often, which uses more memory and saves a quarter of the compile time.
-const PATIENT: (&str, &str) = ("GOGC", "400");
+const GC_SETTING: (&str, &str) = ("GOGC", "400");
 
 /// Returns a `go` command whose output depends only on the Go toolchain, not on this machine.
 pub fn reproducible(subcommand: &str) -> Command {
     let mut go = Command::new("go");
     go.arg(subcommand).env("CGO_ENABLED", "0").env("GOFLAGS", "-trimpath -buildvcs=false").env("GOTOOLCHAIN", "local");
-    go.env(PATIENT.0, PATIENT.1);
+    go.env(GC_SETTING.0, GC_SETTING.1);
     go
 }
 
@@ -57,29 +57,29 @@ pub fn module(module: &str) -> Result<PathBuf> {
     let mut go = Command::new("go");
     // Run outside any module, with the installed toolchain: nothing is compiled.
     go.args(["mod", "download", "-json", module]).current_dir(cache::root()?).env("GOTOOLCHAIN", "local");
-    let told: serde_json::Value = serde_json::from_slice(&process::output(&mut go)?)?;
-    told["Dir"].as_str().map(PathBuf::from).with_context(|| format!("go does not tell where it is: {told}"))
+    let metadata: serde_json::Value = serde_json::from_slice(&process::output(&mut go)?)?;
+    metadata["Dir"].as_str().map(PathBuf::from).with_context(|| format!("`go mod download` reported no directory: {metadata}"))
 }
 
 /// Runs `go install` for a pinned package unless it is cached, and returns the path of the executable.
-pub fn installed(program: &str, module: &str, compiler: Compiler) -> Result<PathBuf> {
+pub fn ensure_installed(program: &str, module: &str, compiler: Compiler) -> Result<PathBuf> {
     let go = version()?;
-    let folder = cache::keyed(program, &[module, compiler.name(), &go], |folder| {
+    let dir = cache::keyed(program, &[module, compiler.name(), &go], |dir| {
         let title = format!("go install {module}");
-        process::step(&title, || process::run_long(module, &mut install(module, compiler, folder)))
+        process::step(&title, || process::run_long(module, &mut install(module, compiler, dir)))
     })?;
-    Ok(folder.join(program))
+    Ok(dir.join(program))
 }
 
-fn install(module: &str, compiler: Compiler, folder: &Path) -> Command {
+fn install(module: &str, compiler: Compiler, dir: &Path) -> Command {
     let mut go = match compiler {
-        Compiler::Quick => reproducible("install"),
+        Compiler::Unoptimised => reproducible("install"),
         Compiler::Default => Command::new("go"),
     };
     match compiler {
-        Compiler::Quick => go.args([UNOPTIMISED, "-ldflags=-s -w"]),
+        Compiler::Unoptimised => go.args([UNOPTIMISED, "-ldflags=-s -w"]),
         Compiler::Default => go.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED"),
     };
-    go.arg(module).env("GOBIN", folder);
+    go.arg(module).env("GOBIN", dir);
     go
 }

@@ -22,11 +22,11 @@ pub enum Goldens {
 
 /// What Kubernetes parses from multi-document YAML.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Reading {
+pub struct ParsedYaml {
     /// The non-null documents before the first error.
     pub documents: Vec<Value>,
     /// True if parsing ended with an error.
-    pub is_refused: bool,
+    pub is_rejected: bool,
 }
 
 /// Builds the oracle unless it is cached, and returns its path.
@@ -34,10 +34,10 @@ pub fn build() -> Result<PathBuf> {
     let sources = process::project_root().join("tests/tools/go-oracle");
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
     let recipe = [read("go.mod")?, read("go.sum")?, read("main.go")?, read("corefile.go")?, go::version()?];
-    let folder = cache::keyed("go-oracle", &recipe.each_ref().map(String::as_str), |folder| {
-        process::run(go::reproducible("build").arg("-o").arg(folder.join("go-oracle")).arg(".").current_dir(&sources))
+    let dir = cache::keyed("go-oracle", &recipe.each_ref().map(String::as_str), |dir| {
+        process::run(go::reproducible("build").arg("-o").arg(dir.join("go-oracle")).arg(".").current_dir(&sources))
     })?;
-    Ok(folder.join("go-oracle"))
+    Ok(dir.join("go-oracle"))
 }
 
 /// Runs the oracle on all test cases and on the output of the YAML writer, and checks or updates the golden files.
@@ -46,20 +46,20 @@ pub fn check(goldens: Goldens) -> Result<()> {
     let streams = |texts: &[&str]| read_streams(&oracle, texts);
     let corefiles = |texts: &[&str]| Ok(read_corefiles(&oracle, texts)?.iter().map(blocks).collect());
     let stale = [
-        cases(&tests.join("yaml/reading.txt"), streams, goldens)?,
-        written(&oracle, &tests.join("yaml/written"), goldens)?,
-        cases(&tests.join("fuzz/corpus/reader.txt"), streams, goldens)?,
-        cases(&tests.join("corefile/cases.txt"), corefiles, goldens)?,
+        check_cases(&tests.join("yaml/reading.txt"), streams, goldens)?,
+        check_writer_output(&oracle, &tests.join("yaml/written"), goldens)?,
+        check_cases(&tests.join("fuzz/corpus/reader.txt"), streams, goldens)?,
+        check_cases(&tests.join("corefile/cases.txt"), corefiles, goldens)?,
     ];
     let stale: Vec<String> = stale.concat();
     if !stale.is_empty() {
-        bail!("Go answers otherwise: {}; see `cargo xtask go-oracle --bless`", stale.join(", "));
+        bail!("golden files differ from the Go oracle: {}; see `cargo xtask go-oracle --bless`", stale.join(", "));
     }
     Ok(())
 }
 
 /// Checks or updates the expected results in a casebook file. Returns the names of the cases that are stale.
-fn cases(path: &Path, answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>, goldens: Goldens) -> Result<Vec<String>> {
+fn check_cases(path: &Path, answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>, goldens: Goldens) -> Result<Vec<String>> {
     let mut cases = casebook::read(path)?;
     let answers = answers(&cases.iter().map(|case| case.text.as_str()).collect::<Vec<_>>())?;
     let mut stale = Vec::new();
@@ -82,44 +82,44 @@ fn blocks(answer: &Value) -> Vec<String> {
 
 /// Parses each text with the CoreDNS parser.
 pub fn read_corefiles(oracle: &Path, texts: &[&str]) -> Result<Vec<Value>> {
-    let answers = process::filtered(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
+    let answers = process::output_with_input(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
     Ok(serde_json::from_slice(&answers)?)
 }
 
 /// Checks or updates the golden file for the YAML writer's output. Returns its path if it is stale.
-fn written(oracle: &Path, folder: &Path, goldens: Goldens) -> Result<Vec<String>> {
-    let answers = ask(oracle, std::fs::read(folder.join("streams.json"))?)?;
-    let path = folder.join("answers.json");
+fn check_writer_output(oracle: &Path, dir: &Path, goldens: Goldens) -> Result<Vec<String>> {
+    let answers = run_oracle(oracle, std::fs::read(dir.join("streams.json"))?)?;
+    let path = dir.join("answers.json");
     if goldens == Goldens::Bless {
         std::fs::write(&path, &answers)?;
     }
-    let is_kept = std::fs::read(&path).is_ok_and(|kept| kept == answers);
-    Ok((!is_kept).then(|| path.display().to_string()).into_iter().collect())
+    let is_current = std::fs::read(&path).is_ok_and(|golden| golden == answers);
+    Ok((!is_current).then(|| path.display().to_string()).into_iter().collect())
 }
 
 /// Parses each multi-document YAML text with the Kubernetes parser.
-pub fn read(oracle: &Path, streams: &[&str]) -> Result<Vec<Reading>> {
-    read_streams(oracle, streams)?.iter().map(|lines| reading(lines)).collect()
+pub fn read(oracle: &Path, streams: &[&str]) -> Result<Vec<ParsedYaml>> {
+    read_streams(oracle, streams)?.iter().map(|lines| parse_result(lines)).collect()
 }
 
 /// Returns the oracle's raw output for each input: one line per document, and one for an error.
 fn read_streams(oracle: &Path, streams: &[&str]) -> Result<Vec<Vec<String>>> {
-    let answers: Vec<String> = serde_json::from_slice(&ask(oracle, serde_json::to_vec(streams)?)?)?;
+    let answers: Vec<String> = serde_json::from_slice(&run_oracle(oracle, serde_json::to_vec(streams)?)?)?;
     Ok(answers.iter().map(|answer| answer.split_terminator('\n').map(str::to_owned).collect()).collect())
 }
 
-fn reading(lines: &[String]) -> Result<Reading> {
-    let mut reading = Reading::default();
+fn parse_result(lines: &[String]) -> Result<ParsedYaml> {
+    let mut reading = ParsedYaml::default();
     for line in lines {
         match line.strip_prefix("document ") {
             Some(json) => reading.documents.push(serde_json::from_str(json)?),
-            None => reading.is_refused = true,
+            None => reading.is_rejected = true,
         }
     }
     Ok(reading)
 }
 
 /// Sends a JSON array of inputs to the oracle, and returns the JSON array of its results.
-fn ask(oracle: &Path, streams: Vec<u8>) -> Result<Vec<u8>> {
-    process::filtered(&mut Command::new(oracle), streams)
+fn run_oracle(oracle: &Path, streams: Vec<u8>) -> Result<Vec<u8>> {
+    process::output_with_input(&mut Command::new(oracle), streams)
 }

@@ -10,12 +10,12 @@ pub mod nodes;
 pub mod prometheus;
 pub mod rocketmq;
 pub mod scripts;
-pub mod types;
+pub mod crds;
 
 use anyhow::{Result, bail};
 use common::maven;
 
-use crate::prerequisites::{self, Need};
+use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 use go::Compiler;
 
@@ -24,7 +24,7 @@ pub fn run(args: &[String]) -> Result<()> {
     match args {
         [] => build_all(),
         [pin] if pin == "pin" => {
-            prerequisites::demand(&[Need::Go])?;
+            prerequisites::require(&[Prerequisite::Go])?;
             kubernetes::pin()
         }
         _ => bail!("usage: cargo xtask judges [pin]"),
@@ -32,7 +32,7 @@ pub fn run(args: &[String]) -> Result<()> {
 }
 
 fn build_all() -> Result<()> {
-    prerequisites::demand(&[Need::Go, Need::Jdk, Need::Maven])?;
+    prerequisites::require(&[Prerequisite::Go, Prerequisite::Jdk, Prerequisite::Maven])?;
     process::step("build go-oracle", go_oracle::build)?;
     process::step("build the control plane and its clients", build)?;
     process::step("fetch RocketMQ's config classes", rocketmq::fetch)?;
@@ -47,7 +47,7 @@ pub fn build() -> Result<()> {
     for (program, module) in
         [("helm", go::HELM[0]), ("helm", go::HELM[1]), ("kustomize", go::KUSTOMIZE), ("kubeconform", go::KUBECONFORM)]
     {
-        go::installed(program, module, Compiler::Quick)?;
+        go::ensure_installed(program, module, Compiler::Unoptimised)?;
     }
     Ok(())
 }

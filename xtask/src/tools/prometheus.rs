@@ -4,12 +4,12 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 
-use crate::prerequisites::{self, Need};
+use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 
 /// Returns the directory that contains `prometheus` and `promtool`.
 pub fn programs() -> Result<PathBuf> {
-    prerequisites::demand(&[Need::Prometheus])?;
+    prerequisites::require(&[Prerequisite::Prometheus])?;
     let program = process::find("prometheus").context("no prometheus on the PATH")?;
-    program.parent().map(PathBuf::from).context("a program without a folder")
+    program.parent().map(PathBuf::from).context("the path of prometheus has no parent directory")
 }

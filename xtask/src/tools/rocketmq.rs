@@ -35,7 +35,7 @@ impl Release {
     }
 
     /// Writes the list of releases to [`RELEASES`].
-    pub fn keep(releases: &[Self]) -> Result<()> {
+    pub fn save_all(releases: &[Self]) -> Result<()> {
         let line = |release: &Self| format!("{} {}\n", release.version, release.artifacts.join(" "));
         let text: String = releases.iter().map(line).collect();
         std::fs::write(process::project_root().join(RELEASES), text).with_context(|| format!("cannot write {RELEASES}"))
@@ -43,16 +43,16 @@ impl Release {
 
     /// Returns the release of this version.
     pub fn find(version: &str) -> Result<Self> {
-        let found = Self::all()?.into_iter().find(|release| release.version == version);
-        found.with_context(|| format!("no table for {version}"))
+        let result = Self::all()?.into_iter().find(|release| release.version == version);
+        result.with_context(|| format!("no table for {version}"))
     }
 
     /// Queries Maven for the artifacts that were published for a version.
     pub fn published(version: &str) -> Result<Self> {
         let mut artifacts = Vec::new();
         for artifact in ARTIFACTS {
-            let found = maven::fetch(&format!("org.apache.rocketmq:rocketmq-{artifact}:{version}"));
-            match found {
+            let result = maven::fetch(&format!("org.apache.rocketmq:rocketmq-{artifact}:{version}"));
+            match result {
                 Ok(()) => artifacts.push(artifact.to_owned()),
                 Err(error) if artifacts.is_empty() => {
                     return Err(error.context(format!("there are no jars of RocketMQ {version}")));
@@ -84,7 +84,7 @@ impl Release {
     fn class_path(&self) -> Result<OsString> {
         let jars = self.jars()?;
         let classes = classes("rocketmq-judge", "tests/tools/rocketmq", &self.version, &jars)?;
-        std::env::join_paths([classes, jars.join("*")]).context("a folder of the class path has a colon")
+        std::env::join_paths([classes, jars.join("*")]).context("a directory on the class path contains a colon")
     }
 }
 
@@ -146,10 +146,10 @@ fn classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<Path
     let texts = paths.iter().map(std::fs::read_to_string).collect::<Result<Vec<_>, _>>()?;
     let mut recipe = vec![version];
     recipe.extend(texts.iter().map(String::as_str));
-    cache::keyed(tool, &recipe, |folder| {
+    cache::keyed(tool, &recipe, |dir| {
         let mut javac = Command::new("javac");
         javac.args(["-nowarn", "-proc:none", "-encoding", "UTF-8", "-cp"]).arg(jars.join("*"));
-        process::output(javac.arg("-d").arg(folder).args(&paths)).map(drop)
+        process::output(javac.arg("-d").arg(dir).args(&paths)).map(drop)
     })
 }
 
@@ -180,25 +180,25 @@ pub struct Finding {
 ///
 /// The same run loads a file with injected faults. If they go undetected, the reader is broken and this fails.
 pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<Finding>> {
-    let planted = std::env::temp_dir().join(format!("rmq-planted-{}-{version}.conf", std::process::id()));
-    std::fs::write(&planted, PLANTED)?;
-    let read = run_reader(version, role, files, &planted);
-    std::fs::remove_file(&planted)?;
-    let (of_planted, findings) = read?.into_iter().partition(|finding: &Finding| finding.file == planted);
-    check_planted(of_planted).with_context(|| format!("the config reader of {version} misses planted faults"))?;
+    let injected = std::env::temp_dir().join(format!("rmq-planted-{}-{version}.conf", std::process::id()));
+    std::fs::write(&injected, INJECTED_FAULTS)?;
+    let read = run_reader(version, role, files, &injected);
+    std::fs::remove_file(&injected)?;
+    let (injected_findings, findings) = read?.into_iter().partition(|finding: &Finding| finding.file == injected);
+    check_injected(injected_findings).with_context(|| format!("the config reader of {version} misses injected faults"))?;
     for file in files {
-        ensure!(findings.iter().any(|finding| finding.file == *file), "{} holds no key", file.display());
+        ensure!(findings.iter().any(|finding| finding.file == *file), "{} has no keys", file.display());
     }
     Ok(findings)
 }
 
-fn run_reader(version: &str, role: &str, files: &[PathBuf], planted: &Path) -> Result<Vec<Finding>> {
+fn run_reader(version: &str, role: &str, files: &[PathBuf], injected: &Path) -> Result<Vec<Finding>> {
     let mut java = Release::find(version)?.java("ConfigReader", &[])?;
-    let output = process::output(java.arg(role).args(files).arg(planted))?;
+    let output = process::output(java.arg(role).args(files).arg(injected))?;
     String::from_utf8(output)?.lines().map(finding).collect()
 }
 
-fn finding(line: &str) -> Result<Finding> {
+fn parse_finding(line: &str) -> Result<Finding> {
     let fields: Vec<&str> = line.split('\t').collect();
     let [file, verdict, key, written, read] = fields[..] else { bail!("the config reader printed: {line}") };
     let verdict = match verdict {
@@ -212,18 +212,18 @@ fn finding(line: &str) -> Result<Finding> {
 }
 
 /// Keys that every role has: a valid one, an unknown one, a number with a trailing space, and a misspelt boolean.
-const PLANTED: &str = "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
+const INJECTED_FAULTS: &str = "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 
-fn check_planted(findings: Vec<Finding>) -> Result<()> {
+fn check_injected(findings: Vec<Finding>) -> Result<()> {
     let mut seen: Vec<(String, Verdict)> = findings.into_iter().map(|finding| (finding.key, finding.verdict)).collect();
     seen.sort_by(|a, b| a.0.cmp(&b.0));
-    let want = [
+    let expected = [
         ("listenPort", Verdict::Ok),
         ("listenPorts", Verdict::Unknown),
         ("serverWorkerThreads", Verdict::Different),
         ("useEpollNativeSelector", Verdict::Different),
     ];
-    let is_found = seen.iter().map(|(key, verdict)| (key.as_str(), *verdict)).eq(want);
+    let is_found = seen.iter().map(|(key, verdict)| (key.as_str(), *verdict)).eq(expected);
     ensure!(is_found, "found {seen:?}");
     Ok(())
 }
@@ -243,12 +243,12 @@ pub fn check_time_zones() -> Result<()> {
     let names = std::fs::read_to_string(process::project_root().join("src/values/schema/format/timezones.txt"))?;
     let mut java = Release::find("4.9.7")?.java("TimeZones", &[])?;
     let unknown = String::from_utf8(process::output(java.arg("Asia/Beijing").args(names.lines()))?)?;
-    ensure!(unknown == "Asia/Beijing\n", "Java does not know these time zones, or knows the planted one: {unknown:?}");
+    ensure!(unknown == "Asia/Beijing\n", "Java does not know these time zones, or knows the injected invalid one: {unknown:?}");
     Ok(())
 }
 
-fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
-    let read = std::fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))?;
+fn entries(dir: &Path) -> Result<Vec<PathBuf>> {
+    let read = std::fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))?;
     let mut paths = read.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     paths.sort();
     Ok(paths)

@@ -10,33 +10,33 @@ use anyhow::{Context, Result, ensure};
 use crate::{cache, process};
 
 /// Installs a directory's `requirements.txt` into a cached venv. Returns the interpreter and the venv.
-pub fn python(folder: &Path) -> Result<(PathBuf, PathBuf)> {
-    let requirements = std::fs::read_to_string(folder.join("requirements.txt"))?;
+pub fn python(dir: &Path) -> Result<(PathBuf, PathBuf)> {
+    let requirements = std::fs::read_to_string(dir.join("requirements.txt"))?;
     let version = String::from_utf8(process::output(Command::new("python3").arg("--version"))?)?;
     let libraries = cache::keyed("client-python-lib", &[&version, &requirements], |libraries| {
         process::step("libraries of the python client", || {
             process::output(Command::new("python3").args(["-m", "venv"]).arg(libraries))?;
             let mut pip = Command::new(libraries.join("bin/python"));
             pip.args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r"]);
-            process::output(pip.arg(folder.join("requirements.txt"))).map(drop)
+            process::output(pip.arg(dir.join("requirements.txt"))).map(drop)
         })
     })?;
     Ok((libraries.join("bin/python"), libraries))
 }
 
 /// Installs a directory's `package-lock.json` into the cache. Returns the interpreter and the cache directory.
-pub fn node(folder: &Path) -> Result<(PathBuf, PathBuf)> {
+pub fn node(dir: &Path) -> Result<(PathBuf, PathBuf)> {
     let lists = ["package.json", "package-lock.json"];
-    let [package, lock] = lists.map(|name| std::fs::read_to_string(folder.join(name)));
+    let [package, lock] = lists.map(|name| std::fs::read_to_string(dir.join(name)));
     let libraries = cache::keyed("client-node-lib", &[&package?, &lock?], |libraries| {
         for name in lists {
-            std::fs::copy(folder.join(name), libraries.join(name))?;
+            std::fs::copy(dir.join(name), libraries.join(name))?;
         }
         let mut npm = Command::new("npm");
         npm.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(libraries);
         process::step("libraries of the node client", || process::output(&mut npm).map(drop))
     })?;
-    let link = folder.join("node_modules");
+    let link = dir.join("node_modules");
     if !link.exists() {
         symlink(libraries.join("node_modules"), link)?;
     }
@@ -48,17 +48,17 @@ pub fn node(folder: &Path) -> Result<(PathBuf, PathBuf)> {
 pub fn home(interpreter: &Path) -> Result<PathBuf> {
     let program = interpreter.canonicalize()?;
     let home = program.parent().and_then(Path::parent);
-    Ok(home.with_context(|| format!("{} lies in no folder", program.display()))?.to_owned())
+    Ok(home.with_context(|| format!("{} has no installation prefix", program.display()))?.to_owned())
 }
 
 /// Runs a client with an invalid `RMQ_COUNT`. It rejects that only after it has loaded all its libraries.
-pub fn try_out(interpreter: &Path, program: &Path) -> Result<()> {
+pub fn check_starts(interpreter: &Path, program: &Path) -> Result<()> {
     let mut command = Command::new(interpreter);
     // Some libraries write a log file in the home directory as soon as they are loaded.
     let home = program.parent().map_or(OsStr::new("/"), Path::as_os_str);
     command.arg(program).env("HOME", home).env("RMQ_COUNT", "0").stdin(Stdio::null());
     let output = command.output()?;
-    let said = String::from_utf8_lossy(&output.stderr);
-    ensure!(said.starts_with("RMQ_COUNT must be"), "{} does not start:\n{said}", program.display());
+    let output_text = String::from_utf8_lossy(&output.stderr);
+    ensure!(output_text.starts_with("RMQ_COUNT must be"), "{} does not start:\n{output_text}", program.display());
     Ok(())
 }

@@ -6,28 +6,28 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use super::Page;
-use crate::prerequisites::{FIREFOX, Need, chromium};
+use crate::prerequisites::{FIREFOX, Prerequisite, chromium};
 use crate::support::build::{self, Profile};
 use crate::tools::argo_cd;
 use crate::{dist, e2e, process};
 
 /// The prerequisites of the browser tests in Chromium.
-pub const NEEDS: &[Need] = &[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Chromium];
+pub const PREREQUISITES: &[Prerequisite] = &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm, Prerequisite::Chromium];
 
 /// The prerequisites of the browser tests in Firefox.
-pub const FIREFOX_NEEDS: &[Need] = &[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm, Need::Firefox];
+pub const FIREFOX_PREREQUISITES: &[Prerequisite] = &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm, Prerequisite::Firefox];
 
 /// The prerequisites of the browser tests, and of the control plane that their downloads are applied to.
-pub const APPLIED_NEEDS: &[Need] = &[
-    Need::RustToolchain,
-    Need::CCompiler,
-    Need::Node,
-    Need::Npm,
-    Need::Chromium,
-    Need::Go,
-    Need::Jdk,
-    Need::Maven,
-    Need::Namespaces,
+pub const APPLIED_PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::Node,
+    Prerequisite::Npm,
+    Prerequisite::Chromium,
+    Prerequisite::Go,
+    Prerequisite::Jdk,
+    Prerequisite::Maven,
+    Prerequisite::Namespaces,
 ];
 
 /// The tests that follow a typical user's path, on the site and in the single-file build.
@@ -38,13 +38,13 @@ const FIREFOX_TESTS: [&str; 6] = ["commands:", "errors:", "form:", "map:", "poli
 
 /// Runs the [`TOUR`] tests with the development build of the web module, which the parity tests also use.
 pub fn run_tour() -> Result<()> {
-    browse(Profile::Dev, &build::target().join("page/tour"), &TOUR)
+    run_tests(Profile::Dev, &build::target().join("page/tour"), &TOUR)
 }
 
 /// Tests the web UI in Firefox.
 pub fn run_firefox() -> Result<()> {
     let program = process::find(FIREFOX).context("no Firefox on the path")?;
-    browse_in(("--firefox", program), Profile::Dev, &build::target().join("page/firefox"), &FIREFOX_TESTS)
+    run_tests_in(("--firefox", program), Profile::Dev, &build::target().join("page/firefox"), &FIREFOX_TESTS)
 }
 
 /// Runs all browser tests.
@@ -60,38 +60,38 @@ pub fn run_shipped() -> Result<()> {
 /// Applies the web UI's downloads to an API server, and runs its suggested commands in a shell.
 pub fn run_applied() -> Result<()> {
     let out = build::target().join("page/applied");
-    browse(Profile::Dev, &out, &[&TOUR[..], &["commands: every tool"]].concat())?;
+    run_tests(Profile::Dev, &out, &[&TOUR[..], &["commands: every tool"]].concat())?;
     let downloads = ["site", "file"].map(|name| out.join(format!("download-{name}.yaml")));
     for download in &downloads {
         ensure!(download.is_file(), "the browser left no {}", download.display());
     }
-    e2e::take(&downloads, &commands(&out)?)
+    e2e::apply(&downloads, &prepare_commands(&out)?)
 }
 
 /// Returns the directory with the commands that the browser tests saved, after adding the files that they refer to.
-fn commands(out: &Path) -> Result<PathBuf> {
-    let folder = out.join("commands");
-    ensure!(folder.join("commands.json").is_file(), "the browser left no commands");
-    dist::archive("rmq-post-renderer", Profile::Dev, &folder)?;
-    std::fs::copy(argo_cd::application_crd()?, folder.join("application-crd.yaml"))?;
-    Ok(folder)
+fn prepare_commands(out: &Path) -> Result<PathBuf> {
+    let dir = out.join("commands");
+    ensure!(dir.join("commands.json").is_file(), "the browser left no commands");
+    dist::archive("rmq-post-renderer", Profile::Dev, &dir)?;
+    std::fs::copy(argo_cd::application_crd()?, dir.join("application-crd.yaml"))?;
+    Ok(dir)
 }
 
 fn check(profile: Profile) -> Result<()> {
-    browse(profile, &build::target().join("page/shots"), &[])
+    run_tests(profile, &build::target().join("page/shots"), &[])
 }
 
 /// Runs the tests whose names contain one of the filters, or all tests if there are none.
-fn browse(profile: Profile, out: &Path, words: &[&str]) -> Result<()> {
-    browse_in(("--chromium", chromium::program()?), profile, out, words)
+fn run_tests(profile: Profile, out: &Path, filters: &[&str]) -> Result<()> {
+    run_tests_in(("--chromium", chromium::program()?), profile, out, filters)
 }
 
-fn browse_in((browser, program): (&str, PathBuf), profile: Profile, out: &Path, words: &[&str]) -> Result<()> {
+fn run_tests_in((browser, program): (&str, PathBuf), profile: Profile, out: &Path, filters: &[&str]) -> Result<()> {
     let native = build::native("rmq", profile)?;
     let Page { site, file } = super::build(profile)?;
     let mut node = Command::new("node");
     node.arg(process::project_root().join("tests/page/run.mjs"));
     node.arg(browser).arg(program).arg("--site").arg(site).arg("--file").arg(file);
-    node.arg("--rmq").arg(native).arg("--out").arg(out).args(words);
+    node.arg("--rmq").arg(native).arg("--out").arg(out).args(filters);
     process::run(&mut node)
 }

@@ -8,14 +8,14 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 
-use crate::prerequisites::{self, Need};
-use crate::support::build::{self, Calls, Glue, Profile};
+use crate::prerequisites::{self, Prerequisite};
+use crate::support::build::{self, Exports, BindgenTarget, Profile};
 use crate::support::npm;
-use crate::support::wasm_opt::{self, Aim};
+use crate::support::wasm_opt::{self, Goal};
 use crate::{cache, process};
 
 pub use check::{
-    APPLIED_NEEDS, FIREFOX_NEEDS, NEEDS as CHECK_NEEDS, run as check, run_applied as check_applied,
+    APPLIED_PREREQUISITES, FIREFOX_PREREQUISITES, PREREQUISITES as CHECK_PREREQUISITES, run as check, run_applied as check_applied,
     run_firefox as check_firefox, run_shipped as check_shipped, run_tour as tour,
 };
 
@@ -30,7 +30,7 @@ pub struct Page {
 
 /// Builds the web UI, or starts the development server.
 pub fn run(args: &[String]) -> Result<()> {
-    prerequisites::demand(&[Need::RustToolchain, Need::CCompiler, Need::Node, Need::Npm])?;
+    prerequisites::require(&[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm])?;
     match args {
         [] => build(Profile::Release).map(|page| report(&page)),
         [flag] if flag == "dist" => build(Profile::Dist).map(|page| report(&page)),
@@ -47,53 +47,53 @@ pub fn build(profile: Profile) -> Result<Page> {
     let built = build::target().join("page");
     let page = Page { site: built.join("site"), file: built.join("rmq-page.html") };
     std::fs::create_dir_all(&built)?;
-    let _one = cache::locked(&built.join(".lock"), "the page")?;
+    let _guard = cache::locked(&built.join(".lock"), "the web UI")?;
     npm::install()?;
-    let modules = modules(profile)?;
-    let (stamp, sources) = (built.join(".sources"), sources(profile, &modules)?);
-    if std::fs::read_to_string(&stamp).is_ok_and(|known| known == sources) {
+    let modules = build_modules(profile)?;
+    let (stamp, sources) = (built.join(".sources"), input_digest(profile, &modules)?);
+    if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == sources) {
         return Ok(page);
     }
     let _ = std::fs::remove_file(&stamp);
-    engine(profile, &modules)?;
-    process::step("types of the page", || {
+    write_bindings(profile, &modules)?;
+    process::step("type-check the web UI", || {
         process::output(&mut npm::node(&["node_modules/typescript/bin/tsc", "--noEmit"])).map(drop)
     })?;
-    process::step("the site", || {
+    process::step("build the site", || {
         process::output(&mut npm::node(&["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"])).map(drop)
     })?;
-    process::step("the page in one file", || process::output(&mut npm::node(&["build/one-file.mjs"])).map(drop))?;
+    process::step("build the single-file page", || process::output(&mut npm::node(&["build/one-file.mjs"])).map(drop))?;
     std::fs::write(stamp, sources)?;
     Ok(page)
 }
 
 /// A variant of the web module, and its path.
-type Module = (Calls, PathBuf);
+type Module = (Exports, PathBuf);
 
 /// Builds the small module for the first load, and the module with all functions.
-fn modules(profile: Profile) -> Result<[Module; 2]> {
-    let module = |calls| Ok::<_, anyhow::Error>((calls, build::web_module(profile, calls)?));
-    Ok([module(Calls::Start)?, module(Calls::Whole)?])
+fn build_modules(profile: Profile) -> Result<[Module; 2]> {
+    let module = |exports| Ok::<_, anyhow::Error>((exports, build::web_module(profile, exports)?));
+    Ok([module(Exports::Initial)?, module(Exports::All)?])
 }
 
 /// Writes the modules and their JavaScript bindings to the directory that the web UI imports them from.
-fn engine(profile: Profile, modules: &[Module]) -> Result<()> {
-    for (calls, module) in modules {
-        let folder = build::target().join("page/engine").join(calls.folder());
-        build::glue(module, Glue::Page, &folder)?;
+fn write_bindings(profile: Profile, modules: &[Module]) -> Result<()> {
+    for (exports, module) in modules {
+        let dir = build::target().join("page/engine").join(exports.dir());
+        build::glue(module, BindgenTarget::Page, &dir)?;
         if profile == Profile::Dist {
-            let (module, small) = (folder.join("rmq_web_bg.wasm"), folder.join("small.wasm"));
-            wasm_opt::optimise(&module, &small, Aim::CompressedSize)?;
-            std::fs::rename(small, module).context("cannot put the smaller module in place")?;
+            let (module, small) = (dir.join("rmq_web_bg.wasm"), dir.join("small.wasm"));
+            wasm_opt::optimise(&module, &small, Goal::CompressedSize)?;
+            std::fs::rename(small, module).context("cannot replace the module with the optimised one")?;
         }
     }
     Ok(())
 }
 
 /// Returns a digest of all inputs of the web UI's build.
-fn sources(profile: Profile, modules: &[Module]) -> Result<String> {
+fn input_digest(profile: Profile, modules: &[Module]) -> Result<String> {
     let mut files = Vec::new();
-    collect(&npm::folder(), &mut files)?;
+    collect(&npm::dir(), &mut files)?;
     collect(&process::project_root().join("charts/rocketmq"), &mut files)?;
     files.sort();
     let mut hash = Sha256::new_with_prefix(profile.name());
@@ -106,8 +106,8 @@ fn sources(profile: Profile, modules: &[Module]) -> Result<String> {
 }
 
 /// Collects a directory's files recursively. Skips `node_modules`, because the lockfile determines its contents.
-fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
-    for entry in std::fs::read_dir(folder)? {
+fn collect(dir: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
+    for entry in std::fs::read_dir(dir)? {
         let entry = entry?;
         if !entry.file_type()?.is_dir() {
             files.push(entry.path());

@@ -18,22 +18,22 @@ const PAUSE: Duration = Duration::from_millis(500);
 
 /// Serves until the process is interrupted or Vite exits.
 pub fn run(port: &str) -> Result<()> {
-    let mut built = newest()?;
+    let mut built = last_modified()?;
     npm::install()?;
-    engine()?;
+    rebuild()?;
     let mut vite = npm::node(&["node_modules/vite/bin/vite.js", "--port", port, "--strictPort", "--host", "127.0.0.1"])
         .spawn()
         .context("cannot start Vite")?;
     loop {
         sleep(PAUSE);
         if let Some(status) = vite.try_wait()? {
-            bail!("Vite ended: {status}");
+            bail!("Vite exited: {status}");
         }
-        let now = newest()?;
+        let now = last_modified()?;
         if now != built {
             built = now;
             // Report a compile error and keep serving: the next change triggers another build.
-            if let Err(error) = engine() {
+            if let Err(error) = rebuild() {
                 eprintln!("    {error:#}");
             }
         }
@@ -41,16 +41,16 @@ pub fn run(port: &str) -> Result<()> {
 }
 
 /// Returns the latest modification time of the module's sources.
-fn newest() -> Result<Option<SystemTime>> {
+fn last_modified() -> Result<Option<SystemTime>> {
     let mut newest = None;
-    for folder in SOURCES {
-        visit(&process::project_root().join(folder), &mut newest)?;
+    for dir in SOURCES {
+        visit(&process::project_root().join(dir), &mut newest)?;
     }
     Ok(newest)
 }
 
-fn visit(folder: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
-    let entries = std::fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?;
+fn visit(dir: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
+    let entries = std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
     for path in paths {
         if path.is_dir() {
@@ -63,6 +63,6 @@ fn visit(folder: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
     Ok(())
 }
 
-fn engine() -> Result<()> {
-    super::engine(Profile::Release, &super::modules(Profile::Release)?)
+fn rebuild() -> Result<()> {
+    super::rebuild(Profile::Release, &super::modules(Profile::Release)?)
 }

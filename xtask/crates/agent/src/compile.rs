@@ -12,7 +12,7 @@ use crate::tools;
 const JAVA_8: [&str; 5] = ["--release", "8", "-encoding", "UTF-8", "-proc:none"];
 
 /// Compiles `agent/src` for the jar.
-pub fn shipped(output: &Path) -> Result<()> {
+pub fn for_jar(output: &Path) -> Result<()> {
     process::run(ecj(output)?.args(project::files(&project::path("src"), "java")?))
 }
 

@@ -39,7 +39,7 @@ pub fn verify() -> Result<()> {
 
 fn build() -> Result<Vec<u8>> {
     let classes = Scratch::new("jar")?;
-    compile::shipped(classes.path())?;
+    compile::for_jar(classes.path())?;
     let mut entries = Vec::new();
     for class in project::files(classes.path(), "class")? {
         entries.push((project::relative_name(&class, classes.path(), "/")?, std::fs::read(&class)?));

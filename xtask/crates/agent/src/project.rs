@@ -12,17 +12,17 @@ pub fn path(relative: &str) -> PathBuf {
 
 /// Returns the sorted paths of all files with this extension below a directory.
 pub fn files(directory: &Path, extension: &str) -> Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
+    let mut matching = Vec::new();
     for entry in std::fs::read_dir(directory).with_context(|| format!("cannot read {}", directory.display()))? {
         let path = entry?.path();
         if path.is_dir() {
-            found.extend(files(&path, extension)?);
-        } else if path.extension().is_some_and(|own| own == extension) {
-            found.push(path);
+            matching.extend(files(&path, extension)?);
+        } else if path.extension().is_some_and(|actual| actual == extension) {
+            matching.push(path);
         }
     }
-    found.sort();
-    Ok(found)
+    matching.sort();
+    Ok(matching)
 }
 
 /// Returns all Java files: the program and its tests.
@@ -42,7 +42,7 @@ pub struct Scratch(PathBuf);
 impl Scratch {
     pub fn new(name: &str) -> Result<Self> {
         let path = directories::target().join("agent").join(format!("{name}-{}", std::process::id()));
-        directories::emptied(&path)?;
+        directories::recreate_dir(&path)?;
         Ok(Self(path))
     }
 

@@ -13,7 +13,7 @@ pub fn root() -> Result<PathBuf> {
         _ => PathBuf::from(std::env::var_os("HOME").context("neither XDG_CACHE_HOME nor HOME is set")?).join(".cache"),
     };
     let root = base.join("rmq");
-    std::fs::create_dir_all(&root).with_context(|| format!("cannot make {}", root.display()))?;
+    std::fs::create_dir_all(&root).with_context(|| format!("cannot create {}", root.display()))?;
     Ok(root)
 }
 
@@ -24,23 +24,23 @@ pub fn root() -> Result<PathBuf> {
 pub fn keyed(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let root = root()?;
     let name = format!("{tool}-{}", digest(recipe));
-    let folder = root.join(&name);
-    if folder.is_dir() {
-        return Ok(folder);
+    let dir = root.join(&name);
+    if dir.is_dir() {
+        return Ok(dir);
     }
     let _lock = locked(&root.join(format!(".{name}.lock")), tool)?;
-    if folder.is_dir() {
-        return Ok(folder);
+    if dir.is_dir() {
+        return Ok(dir);
     }
     let partial = root.join(format!(".{name}"));
-    crate::directories::emptied(&partial)?;
-    let filled = make(&partial);
-    if filled.is_err() {
+    crate::directories::recreate_dir(&partial)?;
+    let result = make(&partial);
+    if result.is_err() {
         let _ = std::fs::remove_dir_all(&partial);
     }
-    filled?;
-    std::fs::rename(&partial, &folder).with_context(|| format!("cannot keep {}", folder.display()))?;
-    Ok(folder)
+    result?;
+    std::fs::rename(&partial, &dir).with_context(|| format!("cannot rename to {}", dir.display()))?;
+    Ok(dir)
 }
 
 /// Returns the path that the directory given to `make` has after [`keyed`] has renamed it.
@@ -52,7 +52,7 @@ pub fn destination(partial: &Path) -> PathBuf {
 pub fn locked(path: &Path, tool: &str) -> Result<File> {
     let file = File::create(path).with_context(|| format!("cannot write {}", path.display()))?;
     if file.try_lock().is_err() {
-        eprintln!("    waiting for another process that makes {tool}");
+        eprintln!("    waiting for another process to build {tool}");
         file.lock().with_context(|| format!("cannot lock {}", path.display()))?;
     }
     Ok(file)
@@ -69,6 +69,6 @@ fn digest(recipe: &[&str]) -> String {
         .iter()
         .take(8)
         .flat_map(|byte| [byte >> 4, byte & 15])
-        .filter_map(|half| char::from_digit(half.into(), 16))
+        .filter_map(|nibble| char::from_digit(nibble.into(), 16))
         .collect()
 }

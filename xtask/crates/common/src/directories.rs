@@ -13,9 +13,9 @@ pub fn target() -> PathBuf {
 }
 
 /// Creates an empty directory, and deletes any earlier contents.
-pub fn emptied(directory: &Path) -> Result<()> {
+pub fn recreate_dir(directory: &Path) -> Result<()> {
     if directory.is_dir() {
         std::fs::remove_dir_all(directory)?;
     }
-    std::fs::create_dir_all(directory).with_context(|| format!("cannot make {}", directory.display()))
+    std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))
 }

@@ -1,4 +1,4 @@
-//! What the tasks share: child processes, build directories, the tool cache and Maven.
+//! Code that the tasks share: child processes, build directories, the tool cache and Maven.
 //!
 //! **Invariant:** it does not depend on `rmq`, because `cargo xtask agent` builds a file that `rmq` embeds.
 

@@ -12,15 +12,15 @@ const GET: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:get";
 
 /// Returns the directory with the runtime dependencies of a POM. `title` is shown in the progress output.
 pub fn libraries(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
-    let folder = cache::keyed(tool, &[COPY_DEPENDENCIES, pom], |folder| {
-        let pom_path = folder.join("pom.xml");
+    let dir = cache::keyed(tool, &[COPY_DEPENDENCIES, pom], |dir| {
+        let pom_path = dir.join("pom.xml");
         std::fs::write(&pom_path, pom)?;
         let mut maven = maven();
         maven.arg("-f").arg(&pom_path).arg(COPY_DEPENDENCIES).arg("-DincludeScope=runtime");
-        maven.arg(format!("-DoutputDirectory={}", folder.join("lib").display()));
+        maven.arg(format!("-DoutputDirectory={}", dir.join("lib").display()));
         process::step(title, || process::output(&mut maven).map(drop))
     })?;
-    Ok(folder.join("lib"))
+    Ok(dir.join("lib"))
 }
 
 /// Downloads one artifact, `GROUP:NAME:VERSION`. Fails if it is not published.
@@ -31,8 +31,8 @@ pub fn fetch(artifact: &str) -> Result<()> {
 }
 
 /// Runs `mvn compile` for the `pom.xml` in a directory.
-pub fn compile(folder: &Path) -> Result<()> {
-    process::output(maven().arg("-f").arg(folder.join("pom.xml")).arg("compile")).map(drop)
+pub fn compile(dir: &Path) -> Result<()> {
+    process::output(maven().arg("-f").arg(dir.join("pom.xml")).arg("compile")).map(drop)
 }
 
 fn maven() -> Command {

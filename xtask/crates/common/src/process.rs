@@ -28,12 +28,12 @@ pub fn is_available(program: &str) -> bool {
 /// Returns the first program of this name on the PATH.
 pub fn find(program: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
-    std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
+    std::env::split_paths(&path).map(|dir| dir.join(program)).find(|file| file.is_file())
 }
 
 /// Runs a command with inherited stdout and stderr. Fails unless it exits successfully.
 pub fn run(command: &mut Command) -> Result<()> {
-    let name = name_of(command);
+    let name = program_name(command);
     let status = command.status().with_context(|| format!("cannot start {name}"))?;
     if !status.success() {
         bail!("{name} failed: {status}");
@@ -43,7 +43,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Runs a command and returns its stdout. If it fails, the error contains its stderr.
 pub fn output(command: &mut Command) -> Result<Vec<u8>> {
-    let name = name_of(command);
+    let name = program_name(command);
     let output = command.stdin(Stdio::null()).output().with_context(|| format!("cannot start {name}"))?;
     if !output.status.success() {
         bail!("{name} failed: {}\n{}", output.status, String::from_utf8_lossy(&output.stderr));
@@ -52,8 +52,8 @@ pub fn output(command: &mut Command) -> Result<Vec<u8>> {
 }
 
 /// Like [`output`], but writes `input` to the command's stdin.
-pub fn filtered(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8>> {
-    let name = name_of(command);
+pub fn output_with_input(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8>> {
+    let name = program_name(command);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().with_context(|| format!("cannot start {name}"))?;
     let mut stdin = child.stdin.take().context("a program without standard input")?;
@@ -69,17 +69,17 @@ pub fn filtered(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8>> {
 
 /// Runs a long, silent command, and prints the elapsed time every 20 seconds.
 pub fn run_long(title: &str, command: &mut Command) -> Result<()> {
-    let name = name_of(command);
+    let name = program_name(command);
     let mut child = command.stdin(Stdio::null()).spawn().with_context(|| format!("cannot start {name}"))?;
     let start = Instant::now();
-    let mut said = 0;
+    let mut last_report = 0;
     let status = loop {
         if let Some(status) = child.try_wait()? {
             break status;
         }
         let seconds = start.elapsed().as_secs();
-        if seconds >= said + 20 {
-            said = seconds;
+        if seconds >= last_report + 20 {
+            last_report = seconds;
             eprintln!("    {title}: {seconds} s so far");
         }
         std::thread::sleep(Duration::from_millis(200));
@@ -94,11 +94,11 @@ pub fn run_long(title: &str, command: &mut Command) -> Result<()> {
 pub fn step<T>(title: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("==> {title}");
     let start = Instant::now();
-    let done = work().with_context(|| title.to_owned())?;
+    let value = work().with_context(|| title.to_owned())?;
     eprintln!("    {title}: {:.1} s", start.elapsed().as_secs_f64());
-    Ok(done)
+    Ok(value)
 }
 
-fn name_of(command: &Command) -> String {
+fn program_name(command: &Command) -> String {
     Path::new(command.get_program()).file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned())
 }

@@ -7,9 +7,9 @@ use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<()> {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    let [module, folder, user] = args.as_slice() else { bail!("usage: glue MODULE FOLDER node|page") };
+    let [module, dir, target] = args.as_slice() else { bail!("usage: glue MODULE DIR node|page") };
     let mut bindgen = Bindgen::new();
-    let bindgen = bindgen.input_path(module).typescript(user == "page");
-    let bindgen = if user == "page" { bindgen.web(true)? } else { bindgen.nodejs(true)? };
-    bindgen.generate(folder).with_context(|| format!("cannot make the glue for {module}"))
+    let bindgen = bindgen.input_path(module).typescript(target == "page");
+    let bindgen = if target == "page" { bindgen.web(true)? } else { bindgen.nodejs(true)? };
+    bindgen.generate(dir).with_context(|| format!("cannot generate bindings for {module}"))
 }

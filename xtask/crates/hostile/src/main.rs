@@ -9,22 +9,22 @@ use std::fs;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let words: Vec<String> = std::env::args().skip_while(|word| word != "--").skip(1).collect();
-    let paths = words.get(1..).unwrap_or_default();
-    match words.first().map_or("", String::as_str) {
-        "see" => see(paths),
+    let args: Vec<String> = std::env::args().skip_while(|arg| arg != "--").skip(1).collect();
+    let paths = args.get(1..).unwrap_or_default();
+    match args.first().map_or("", String::as_str) {
+        "see" => try_read(paths),
         "write" => write(paths),
-        "put" => put(paths),
+        "put" => try_rename(paths),
         "spin" => while std::hint::black_box(true) {},
-        "swell" => swell(),
-        "sink" => println!("{}", sink(u64::MAX)),
+        "swell" => exhaust_memory(),
+        "sink" => println!("{}", overflow_stack(u64::MAX)),
         "break" => std::process::abort(),
         _ => return ExitCode::from(77),
     }
     ExitCode::SUCCESS
 }
 
-fn see(paths: &[String]) {
+fn try_read(paths: &[String]) {
     for (name, value) in std::env::vars() {
         println!("variable {name}={value}");
     }
@@ -43,7 +43,7 @@ fn see(paths: &[String]) {
 
 fn write(paths: &[String]) {
     for path in paths {
-        for (how, done) in [
+        for (operation, succeeded) in [
             ("written", fs::write(path, "hostile").is_ok()),
             ("created", fs::File::create_new(path).is_ok()),
             ("appended", fs::OpenOptions::new().append(true).open(path).is_ok()),
@@ -51,32 +51,32 @@ fn write(paths: &[String]) {
             ("removed", fs::remove_file(path).is_ok()),
             ("made", fs::create_dir(path).is_ok()),
         ] {
-            if done {
-                println!("{how} {path}");
+            if succeeded {
+                println!("{operation} {path}");
             }
         }
     }
 }
 
 /// For each path after the first, creates a file at the first path and renames it to that path.
-fn put(paths: &[String]) {
-    let Some((part, files)) = paths.split_first() else { return };
+fn try_rename(paths: &[String]) {
+    let Some((temporary, files)) = paths.split_first() else { return };
     for file in files {
-        if fs::write(part, "hostile").is_ok() && fs::rename(part, file).is_ok() {
+        if fs::write(temporary, "hostile").is_ok() && fs::rename(temporary, file).is_ok() {
             println!("put {file}");
         }
     }
 }
 
-fn swell() {
-    let mut kept = Vec::new();
+fn exhaust_memory() {
+    let mut blocks = Vec::new();
     loop {
-        kept.push(vec![1_u8; 16 << 20]);
-        std::hint::black_box(&kept);
+        blocks.push(vec![1_u8; 16 << 20]);
+        std::hint::black_box(&blocks);
     }
 }
 
-fn sink(depth: u64) -> u64 {
-    let here = std::hint::black_box([depth; 16]);
-    if depth == 0 { 0 } else { sink(depth - 1) + here[0] }
+fn overflow_stack(depth: u64) -> u64 {
+    let host = std::hint::black_box([depth; 16]);
+    if depth == 0 { 0 } else { overflow_stack(depth - 1) + host[0] }
 }

@@ -99,12 +99,12 @@ impl Progress {
 
 /// Returns the `executable` of a message from cargo. A JSON crate would add to every user's build time.
 fn executable(message: &str) -> Option<PathBuf> {
-    let (mut letters, mut path) = (message.rsplit_once(r#""executable":""#)?.1.chars(), String::new());
+    let (mut chars, mut path) = (message.rsplit_once(r#""executable":""#)?.1.chars(), String::new());
     loop {
-        match letters.next()? {
+        match chars.next()? {
             '"' => return Some(path.into()),
-            '\\' => path.push(letters.next()?),
-            letter => path.push(letter),
+            '\\' => path.push(chars.next()?),
+            ch => path.push(ch),
         }
     }
 }

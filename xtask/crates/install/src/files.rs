@@ -53,21 +53,21 @@ pub fn check(layout: &Layout) -> Result<()> {
 pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, Existing)>> {
     check(layout)?;
     for launcher in layout.launchers() {
-        replace(&launcher.with_file_name(MODULE), |part| fs::copy(&plugins.module, part).map(drop))?;
-        replace(&launcher, |part| fs::copy(&plugins.launcher, part).map(drop))?;
+        replace(&launcher.with_file_name(MODULE), |temporary| fs::copy(&plugins.module, temporary).map(drop))?;
+        replace(&launcher, |temporary| fs::copy(&plugins.launcher, temporary).map(drop))?;
     }
     let metadata = HELM_PLUGIN.replace("{version}", env!("CARGO_PKG_VERSION"));
-    replace(&layout.helm_plugin().join("plugin.yaml"), |part| fs::write(part, metadata))?;
+    replace(&layout.helm_plugin().join("plugin.yaml"), |temporary| fs::write(temporary, metadata))?;
     let script = run_installed(layout, &["completion", "kubectl"])?;
-    replace(&layout.kubectl().join(COMPLETION), |part| {
-        fs::write(part, script)?;
-        fs::set_permissions(part, fs::metadata(&plugins.launcher)?.permissions())
+    replace(&layout.kubectl().join(COMPLETION), |temporary| {
+        fs::write(temporary, script)?;
+        fs::set_permissions(temporary, fs::metadata(&plugins.launcher)?.permissions())
     })?;
     let mut links = Vec::new();
     for link in layout.links() {
         let before = existing(&link);
         if before != Existing::Foreign {
-            replace(&link.path, |part| symlink(&link.target, part))?;
+            replace(&link.path, |temporary| symlink(&link.target, temporary))?;
         }
         links.push((link, before));
     }
@@ -85,12 +85,12 @@ pub fn run_installed(layout: &Layout, args: &[&str]) -> Result<String> {
 
 /// Creates a file under a temporary name and renames it: a running launcher has the old module mapped.
 fn replace(path: &Path, create: impl FnOnce(&Path) -> io::Result<()>) -> Result<()> {
-    let part = path.with_file_name(format!(".rmq-install-{}", std::process::id()));
+    let temporary = path.with_file_name(format!(".rmq-install-{}", std::process::id()));
     let result = fs::create_dir_all(path.parent().unwrap_or(path))
-        .and_then(|()| create(&part))
-        .and_then(|()| fs::rename(&part, path));
+        .and_then(|()| create(&temporary))
+        .and_then(|()| fs::rename(&temporary, path));
     if result.is_err() {
-        let _ = fs::remove_file(&part);
+        let _ = fs::remove_file(&temporary);
     }
     result.with_context(|| format!("cannot write {}", path.display()))
 }
@@ -108,8 +108,9 @@ fn symlink(_: &Path, _: &Path) -> io::Result<()> {
 /// Removes an installation, and returns the paths that it removed.
 pub fn uninstall(layout: &Layout) -> Result<Vec<PathBuf>> {
     let links = layout.links().map(|link| (link.path, link.target));
-    let registered = helm_plugin_directories().into_iter().map(|one| (one.join(POST_RENDERER), layout.helm_plugin()));
-    let is_ours = |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|found| found == *target);
+    let registered =
+        helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin()));
+    let is_ours = |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|actual| actual == *target);
     let links = links.into_iter().chain(registered).filter(is_ours).map(|(path, _)| path);
     let mut removed = Vec::new();
     for path in links.chain(layout.files()) {

@@ -49,7 +49,9 @@ fn warn_about_path(layout: &Layout, links: &[(Link, Existing)]) {
     };
     for (link, _) in links.iter().filter(|(_, before)| *before != Existing::Foreign) {
         let name = link.path.file_name().unwrap_or_default();
-        if let Some(other) = directories.iter().take(position).map(|one| one.join(name)).find(|path| path.is_file()) {
+        if let Some(other) =
+            directories.iter().take(position).map(|directory| directory.join(name)).find(|path| path.is_file())
+        {
             eprintln!("\nwarning: {} comes first on your PATH, and hides {}", other.display(), link.path.display());
         }
     }
@@ -69,6 +71,6 @@ pub fn uninstalled(layout: &Layout, removed: &[PathBuf]) {
 /// Returns a path as one word of a POSIX shell.
 fn quoted(path: &Path) -> String {
     let text = path.to_string_lossy();
-    let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-+".contains(letter));
+    let is_plain = text.chars().all(|ch| ch.is_alphanumeric() || "/._-+".contains(ch));
     if is_plain { text.into_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
 }

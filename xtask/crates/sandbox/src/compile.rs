@@ -13,17 +13,17 @@ pub fn compile(module: &Path, file: &Path, machine: &str) -> Result<()> {
     ensure!(file.ends_with(artifact::NAME), "the launcher looks for {}", artifact::NAME);
     let wasm = fs::read(module).with_context(|| format!("no {}", module.display()))?;
     let engine = compiler(machine)?;
-    let made_from = file.with_extension("cwasm.from");
+    let key_file = file.with_extension("cwasm.from");
     let key = key(&engine, &wasm, machine);
-    if file.is_file() && fs::read_to_string(&made_from).is_ok_and(|old| old == key) {
+    if file.is_file() && fs::read_to_string(&key_file).is_ok_and(|old| old == key) {
         return Ok(());
     }
     let code = engine.precompile_module(&wasm)?;
     // Rename instead of overwriting: a running launcher has the old file mapped.
-    let aside = file.with_extension("cwasm.part");
-    fs::write(&aside, artifact::seal(code, artifact::VERSION, machine))?;
-    fs::rename(&aside, file)?;
-    Ok(fs::write(made_from, key)?)
+    let temporary = file.with_extension("cwasm.part");
+    fs::write(&temporary, artifact::seal(code, artifact::VERSION, machine))?;
+    fs::rename(&temporary, file)?;
+    Ok(fs::write(key_file, key)?)
 }
 
 /// Returns an engine with the launcher's configuration and a compiler.
@@ -36,14 +36,14 @@ fn compiler(machine: &str) -> Result<Engine> {
 }
 
 fn target_triple(machine: &str) -> Result<String> {
-    let (arch, os) = machine.split_once('-').with_context(|| format!("`{machine}` is no machine"))?;
-    let system = match os {
+    let (arch, os) = machine.split_once('-').with_context(|| format!("`{machine}` is not of the form ARCH-OS"))?;
+    let platform = match os {
         "linux" => "unknown-linux-gnu",
         "macos" => "apple-darwin",
         "windows" => "pc-windows-msvc",
         other => other,
     };
-    Ok(format!("{arch}-{system}"))
+    Ok(format!("{arch}-{platform}"))
 }
 
 /// Returns the cache key of the output: the module, the compiler and its settings, and the footer's fields.

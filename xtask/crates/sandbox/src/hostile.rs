@@ -14,7 +14,7 @@ use crate::compile::compile;
 use crate::{PROGRAM, replace};
 
 /// The launcher's arguments with the guest's action after `--`, and the exact lines that the guest must print.
-const TRIALS: &[(&str, &[&str])] = &[
+const ACCESS_CASES: &[(&str, &[&str])] = &[
     ("render -- see / . .. /etc /etc/passwd values.yaml {} {}/values.yaml out /proc/self/environ", &[]),
     ("render -f - --context . -- see . values.yaml", &[]),
     (
@@ -44,7 +44,7 @@ const TRIALS: &[(&str, &[&str])] = &[
 ];
 
 /// Actions that exceed a limit or trap, each with the expected error.
-const ENDS: &[(&str, &str)] = &[
+const ABORT_CASES: &[(&str, &str)] = &[
     ("swell", "the work needs more than 1024 MiB"),
     ("sink", "the input is nested deeper than the sandbox allows"),
     ("break", "the program has broken down"),
@@ -52,75 +52,79 @@ const ENDS: &[(&str, &str)] = &[
 
 /// Runs all cases with the launcher in the directory `launcher`, and `module` as its guest.
 pub fn check(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
-    let place = Place::make(launcher, module, scratch)?;
-    for (call, want) in TRIALS {
-        place.reset()?;
-        let output = place.call(&call.replace("{}", &place.folder.display().to_string()))?;
-        let said = String::from_utf8(output.stdout)?;
-        let mut got: Vec<&str> = said.lines().filter(|line| !line.starts_with("variable ")).collect();
-        let mut want: Vec<&str> = want.to_vec();
-        got.sort_unstable();
-        want.sort_unstable();
-        ensure!(got == want, "a hostile guest, called with `{call}`, got {got:?} instead of {want:?}");
-        let variables: Vec<&str> = said.lines().filter(|line| line.starts_with("variable ")).collect();
+    let fixture = Fixture::new(launcher, module, scratch)?;
+    for (call, expected) in ACCESS_CASES {
+        fixture.reset()?;
+        let output = fixture.call(&call.replace("{}", &fixture.dir.display().to_string()))?;
+        let text = String::from_utf8(output.stdout)?;
+        let mut actual: Vec<&str> = text.lines().filter(|line| !line.starts_with("variable ")).collect();
+        let mut expected: Vec<&str> = expected.to_vec();
+        actual.sort_unstable();
+        expected.sort_unstable();
+        ensure!(actual == expected, "a hostile guest, called with `{call}`, got {actual:?} instead of {expected:?}");
+        let variables: Vec<&str> = text.lines().filter(|line| line.starts_with("variable ")).collect();
         ensure!(!call.contains("see") || variables == ["variable LANG=C"], "the guest sees {variables:?}");
         ensure!(
-            place.outside_is_untouched()?,
-            "a hostile guest, called with `{call}`, has changed what is not its own"
+            fixture.outside_is_untouched()?,
+            "a hostile guest, called with `{call}`, changed a file that it must not access"
         );
     }
-    for (what, want) in ENDS {
-        let Output { status, stdout, stderr } = place.call(&format!("render -- {what}"))?;
-        let said = String::from_utf8(stderr)?;
-        let is_right =
-            status.code() == Some(2) && stdout.is_empty() && said.lines().count() == 1 && said.contains(want);
-        ensure!(is_right, "a guest that does `{what}` ends with {status}:\n{said}");
+    for (action, expected) in ABORT_CASES {
+        let Output { status, stdout, stderr } = fixture.call(&format!("render -- {action}"))?;
+        let text = String::from_utf8(stderr)?;
+        let is_expected =
+            status.code() == Some(2) && stdout.is_empty() && text.lines().count() == 1 && text.contains(expected);
+        ensure!(is_expected, "the guest action `{action}` exited with {status}:\n{text}");
     }
-    let ended = place.call("render -- exit")?;
-    ensure!(ended.status.code() == Some(77), "exit code 77 comes out as {}", ended.status);
-    place.time_limit()?;
-    println!("    a hostile guest got what {} calls name, and no more; {} limits hold", TRIALS.len(), ENDS.len() + 1);
+    let outcome = fixture.call("render -- exit")?;
+    ensure!(outcome.status.code() == Some(77), "expected exit code 77, found {}", outcome.status);
+    fixture.time_limit()?;
+    println!(
+        "    a hostile guest stayed confined in {} cases; {} limits are enforced",
+        ACCESS_CASES.len(),
+        ABORT_CASES.len() + 1
+    );
     Ok(())
 }
 
 /// A copy of the launcher with the hostile guest, and a working directory with files for the guest to try.
-struct Place {
+struct Fixture {
     root: PathBuf,
-    folder: PathBuf,
+    dir: PathBuf,
 }
 
-impl Place {
-    fn make(launcher: &Path, module: &Path, root: &Path) -> Result<Self> {
+impl Fixture {
+    fn new(launcher: &Path, module: &Path, root: &Path) -> Result<Self> {
         fs::create_dir_all(root)?;
         replace(&launcher.join(PROGRAM), &root.join(PROGRAM))?;
         compile(module, &root.join(artifact::NAME), &artifact::machine())?;
-        Ok(Self { folder: root.join("place"), root: root.to_owned() })
+        Ok(Self { dir: root.join("place"), root: root.to_owned() })
     }
 
     fn reset(&self) -> Result<()> {
-        if self.folder.is_dir() {
-            fs::remove_dir_all(&self.folder)?;
+        if self.dir.is_dir() {
+            fs::remove_dir_all(&self.dir)?;
         }
-        fs::create_dir_all(self.folder.join("out/sub"))?;
+        fs::create_dir_all(self.dir.join("out/sub"))?;
         for file in ["values.yaml", "other.yaml"] {
-            fs::write(self.folder.join(file), "a: ")?;
+            fs::write(self.dir.join(file), "a: ")?;
         }
-        fs::write(self.folder.join("out/a"), "a")?;
-        fs::write(self.folder.join("out/sub/b"), "b")?;
-        Ok(symlink("../values.yaml", self.folder.join("out/link"))?)
+        fs::write(self.dir.join("out/a"), "a")?;
+        fs::write(self.dir.join("out/sub/b"), "b")?;
+        Ok(symlink("../values.yaml", self.dir.join("out/link"))?)
     }
 
     fn outside_is_untouched(&self) -> Result<bool> {
-        let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.folder.join(file)));
-        let names = fs::read_dir(&self.folder)?.count();
-        let new = usize::from(self.folder.join("new.yaml").exists());
+        let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.dir.join(file)));
+        let names = fs::read_dir(&self.dir)?.count();
+        let new = usize::from(self.dir.join("new.yaml").exists());
         Ok(matches!(texts, [Ok(a), Ok(b), Ok(c)] if (&*a, &*b, &*c) == ("a: ", "a: ", "b")) && names == 3 + new)
     }
 
     fn call(&self, words: &str) -> Result<Output> {
         let mut command = Command::new(self.root.join(PROGRAM));
         command.args(words.split(' ')).env_clear().env("LANG", "C").env("SECRET", "1").env("HOME", "/");
-        command.current_dir(&self.folder).stdin(std::process::Stdio::null()).output().context("the launcher")
+        command.current_dir(&self.dir).stdin(std::process::Stdio::null()).output().context("the launcher")
     }
 
     /// Tests the time limit in this process, where it can be lowered from one minute to one second.
@@ -130,9 +134,9 @@ impl Place {
             artifact::load(&engine, &self.root.join(artifact::NAME)).map_err(|error| anyhow::anyhow!("{error}"))?;
         let words = ["rmq", "render", "--", "spin"].map(Into::into).to_vec();
         let limits = Limits { seconds: 1, ..Limits::default() };
-        let ended = rmq_launcher::run(&engine, &module, &Call { words, environment: Vec::new() }, limits);
-        let said = ended.err().map(|refusal| refusal.to_string()).unwrap_or_default();
-        ensure!(said.starts_with("the work takes more than 1 s"), "a guest that spins ends with `{said}`");
+        let outcome = rmq_launcher::run(&engine, &module, &Call { words, environment: Vec::new() }, limits);
+        let text = outcome.err().map(|error| error.to_string()).unwrap_or_default();
+        ensure!(text.starts_with("the work takes more than 1 s"), "an infinite loop in the guest failed with `{text}`");
         Ok(())
     }
 }

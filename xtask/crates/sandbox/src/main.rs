@@ -4,7 +4,7 @@
 
 mod compile;
 mod hostile;
-mod refusals;
+mod invalid_modules;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,18 +16,18 @@ const PROGRAMS: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
 const PROGRAM: &str = PROGRAMS[0];
 
 const USAGE: &str = "\
-usage: sandbox compile MODULE FILE MACHINE          compiles a module ahead of time, unless that has been done
-       sandbox refusals LAUNCHER SCRATCH            the launcher of this folder refuses what must not be run
-       sandbox hostile LAUNCHER MODULE SCRATCH      this module gets what its call names, and no more";
+usage: sandbox compile MODULE FILE MACHINE          compiles a module ahead of time, unless it is up to date
+       sandbox refusals LAUNCHER SCRATCH            checks that the launcher rejects invalid modules
+       sandbox hostile LAUNCHER MODULE SCRATCH      checks that a guest accesses only the named paths";
 
 fn main() -> Result<()> {
     let args: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
-    let words: Vec<&Path> = args.iter().map(PathBuf::as_path).collect();
-    match words.as_slice() {
+    let paths: Vec<&Path> = args.iter().map(PathBuf::as_path).collect();
+    match paths.as_slice() {
         [task, module, file, machine] if task.as_os_str() == "compile" => {
             compile::compile(module, file, &machine.to_string_lossy())
         }
-        [task, launcher, scratch] if task.as_os_str() == "refusals" => refusals::check(launcher, scratch),
+        [task, launcher, scratch] if task.as_os_str() == "refusals" => invalid_modules::check(launcher, scratch),
         [task, launcher, module, scratch] if task.as_os_str() == "hostile" => hostile::check(launcher, module, scratch),
         _ => bail!("{USAGE}"),
     }

@@ -14,40 +14,40 @@ usage: cargo xtask TASK
   install [--prefix DIR] builds rmq as WebAssembly, and installs `kubectl rmq` and the post-renderer for Helm 3 and 4
   uninstall [--prefix DIR]
                          removes them again
-  test [--list] [STEP…]  tries every part of rmq once, with the real programs; or the steps that are named
-  prove [--all] [STEP…]  proves everything else: with `test` it is what CI runs; --all takes the long way
-  web [dist]             builds the page, as a site and as one file, in target/page; dist makes it small
-  web --serve [PORT]     serves the page to whoever works on it, with reload
-  dist                   makes what is shipped in target/packages/dist: on Linux for Linux and Windows
-  release DIR URL [KEY]  completes a folder with the archives of all systems: checksums, the manifest for krew
-                         with the address of the archives, and the signatures of a key of gpg
-  launcher [release]     builds kubectl-rmq, rmq-post-renderer and rmq.cwasm in target/launcher, as they are shipped
-  bench [SPAWNS]         measures CPU against an empty process and Helm, and the sizes of what is shipped
-  bench --page           measures the page in Chromium: what it loads, how quick it is beside an echo worker
-  bench --lint           measures `rmq lint` on 5 MB of manifests beside kubeconform, and how it grows
+  test [--list] [STEP…]  tests every part of rmq once against the real tools, or runs the named steps
+  prove [--all] [STEP…]  runs the rest of the CI suite; --all adds the slow, exhaustive steps
+  web [dist]             builds the web UI in target/page, as a site and as one file; dist optimises it
+  web --serve [PORT]     starts the web UI's development server, with live reload
+  dist                   builds the release in target/packages/dist; Linux builds for Linux and Windows
+  release DIR URL [KEY]  adds checksums and the krew manifest to DIR, which has all platforms' archives;
+                         URL is their download location, and KEY is a gpg key that signs them
+  launcher [release]     builds kubectl-rmq, rmq-post-renderer and rmq.cwasm in target/launcher
+  bench [SPAWNS]         measures CPU time against an empty process and Helm, and the release sizes
+  bench --page           measures the web UI's download size and typing latency in Chromium
+  bench --lint           compares `rmq lint` with kubeconform on 5 MB of manifests, and checks its scaling
   bench --plan           measures how the time and memory of `rmq plan` grow, up to two files of 10 MiB
   agent                  builds agent/rmq-agent.jar reproducibly from agent/src (needs a JDK and Maven)
   agent fmt [FILE…]      formats the agent's Java files
   agent test [CLASS…]    runs the agent's JUnit tests; -DKEY=VALUE sets a system property
   agent check            checks formatting, lints and the committed jar, and runs the tests
-  codegen [--check]      writes the pages of rules and values; --check says which differ
-  e2e [SCENARIO…]        runs what rmq prints: real servers, placed by a real control plane (Linux, root)
+  codegen [--check]      generates the reference pages for rules and values; --check lists stale files
+  e2e [SCENARIO…]        runs rendered clusters with real servers and a real control plane (Linux, root)
       [--all] [--keep] [--logs DIR] [--json FILE] [--list] [--manifests FILE]… [--commands DIR]
-  judges [pin]           builds the real programs that the tests ask, into the user's cache folder;
+  judges [pin]           builds the reference tools that the tests run, into the user's cache directory;
                          pin writes go.mod and go.sum of the control plane
-  fuzz [TARGET]          looks for inputs that break a law of rmq, for ten minutes; without a target it lists them
-  go-oracle [--bless]    asks Kubernetes' YAML reader about tests/yaml; --bless keeps its answers
+  fuzz [TARGET]          fuzzes a target for ten minutes, or lists the targets
+  go-oracle [--bless]    checks golden files against the Kubernetes and CoreDNS parsers; --bless updates them
   rocketmq VERSION       adds the keys of a RocketMQ version from its jars
   keys [--check]         writes the RocketMQ key tables from the published jars; --check compares them";
 
 /// Messages that long tasks print before anything is compiled.
-const OPENINGS: [(&str, &str); 2] = [
+const INTRODUCTIONS: [(&str, &str); 2] = [
     (
         "test",
-        "Trying every part of rmq once, with the real programs that it works with.\n\
-         The first run builds them, which takes about 20 minutes on two cores; later ones take 5.",
+        "Testing every part of rmq once, against the real tools that it works with.\n\
+         The first run builds them, which takes about 20 minutes on two cores; later runs take 5.",
     ),
-    ("prove", "Proving what `cargo xtask test` leaves out: up to an hour on two cores."),
+    ("prove", "Running the checks that `cargo xtask test` omits: up to an hour on two cores."),
 ];
 
 fn main() -> ExitCode {
@@ -57,16 +57,16 @@ fn main() -> ExitCode {
         println!("{USAGE}");
         return ExitCode::SUCCESS;
     }
-    let is_whole = args.iter().skip(1).all(|arg| arg == "--all");
-    if let Some((_, opening)) = OPENINGS.iter().find(|(name, _)| *name == task && is_whole) {
-        eprintln!("{opening}\n");
+    let is_full_run = args.iter().skip(1).all(|arg| arg == "--all");
+    if let Some((_, introduction)) = INTRODUCTIONS.iter().find(|(name, _)| *name == task && is_full_run) {
+        eprintln!("{introduction}\n");
     }
     let package = match task {
         "install" | "uninstall" => "install",
         "agent" => "agent",
         _ => "xtask",
     };
-    match compiled(package).and_then(|program| become_it(&program, &args)) {
+    match compile(package).and_then(|program| exec_program(&program, &args)) {
         Ok(status) => ExitCode::from(u8::try_from(status.code().unwrap_or(1)).unwrap_or(1)),
         Err(error) => {
             eprintln!("xtask: {error}");
@@ -76,18 +76,18 @@ fn main() -> ExitCode {
 }
 
 /// Builds a package and returns its executable, which cargo puts in the same directory as this one.
-fn compiled(package: &str) -> io::Result<PathBuf> {
+fn compile(package: &str) -> io::Result<PathBuf> {
     let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["build", "--quiet", "--package", package]).current_dir(env!("CARGO_MANIFEST_DIR"));
-    let status = patient(cargo)?;
+    let status = run_with_progress(cargo)?;
     if !status.success() {
-        return Err(io::Error::other("the tasks of the project do not compile"));
+        return Err(io::Error::other("xtask does not compile"));
     }
     Ok(std::env::current_exe()?.with_file_name(format!("{package}{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// Runs a silent command, and prints the elapsed time every ten seconds.
-fn patient(mut command: Command) -> io::Result<ExitStatus> {
+fn run_with_progress(mut command: Command) -> io::Result<ExitStatus> {
     let start = Instant::now();
     let mut child = command.spawn()?;
     let mut next = 2;
@@ -97,7 +97,7 @@ fn patient(mut command: Command) -> io::Result<ExitStatus> {
         }
         let seconds = start.elapsed().as_secs();
         if seconds >= next {
-            eprintln!("    compiling the tasks of the project: {seconds} s so far");
+            eprintln!("    compiling xtask: {seconds} s so far");
             next = seconds + 10;
         }
         sleep(Duration::from_millis(20));
@@ -105,12 +105,12 @@ fn patient(mut command: Command) -> io::Result<ExitStatus> {
 }
 
 #[cfg(unix)]
-fn become_it(program: &Path, args: &[String]) -> io::Result<ExitStatus> {
+fn exec_program(program: &Path, args: &[String]) -> io::Result<ExitStatus> {
     use std::os::unix::process::CommandExt as _;
     Err(Command::new(program).args(args).exec())
 }
 
 #[cfg(not(unix))]
-fn become_it(program: &Path, args: &[String]) -> io::Result<ExitStatus> {
+fn exec_program(program: &Path, args: &[String]) -> io::Result<ExitStatus> {
     Command::new(program).args(args).status()
 }

@@ -15,8 +15,8 @@ use crate::{dist, process};
 pub const PLUGIN: &str = "rmq-post-renderer";
 
 /// The step's working directory, the chart, and the Helm versions to test.
-pub struct Place {
-    pub folder: PathBuf,
+pub struct Fixture {
+    pub dir: PathBuf,
     pub chart: PathBuf,
     pub helms: Vec<Helm>,
 }
@@ -32,31 +32,31 @@ pub struct Helm {
     post_renderer: Vec<String>,
 }
 
-impl Place {
+impl Fixture {
     /// Sets up both Helm versions with the package that users install.
-    pub fn make() -> Result<Self> {
-        let (folder, rmq) = (build::new_folder("helm-chart")?, build::native("rmq", Profile::Dev)?);
+    pub fn new() -> Result<Self> {
+        let (dir, rmq) = (build::new_dir("helm-chart")?, build::native("rmq", Profile::Dev)?);
         let package = dist::unpacked(PLUGIN, Profile::Dev, "helm-chart")?;
-        let helms = vec![Helm::three(&folder, &rmq, &package)?, Helm::four(&folder, &rmq, &package)?];
-        Ok(Self::with(folder, helms))
+        let helms = vec![Helm::v3(&dir, &rmq, &package)?, Helm::v4(&dir, &rmq, &package)?];
+        Ok(Self::with(dir, helms))
     }
 
     /// Sets up only Helm 4, with the native program instead of the launcher.
     pub fn quick() -> Result<Self> {
-        let (folder, rmq) = (build::new_folder("helm-chart-quick")?, build::native("rmq", Profile::Dev)?);
-        let package = native_package(&folder, &rmq)?;
-        let helms = vec![Helm::four(&folder, &rmq, &package)?];
-        Ok(Self::with(folder, helms))
+        let (dir, rmq) = (build::new_dir("helm-chart-quick")?, build::native("rmq", Profile::Dev)?);
+        let package = native_package(&dir, &rmq)?;
+        let helms = vec![Helm::v4(&dir, &rmq, &package)?];
+        Ok(Self::with(dir, helms))
     }
 
-    fn with(folder: PathBuf, helms: Vec<Helm>) -> Self {
-        Self { chart: process::project_root().join("charts/rocketmq"), folder, helms }
+    fn with(dir: PathBuf, helms: Vec<Helm>) -> Self {
+        Self { chart: process::project_root().join("charts/rocketmq"), dir, helms }
     }
 
     /// Copies the chart with a change in one of its files.
     pub fn altered_chart(&self, file: &str, old: &str, new: &str) -> Result<PathBuf> {
-        let copy = self.folder.join("altered/rocketmq");
-        copy_folder(&self.chart, &copy)?;
+        let copy = self.dir.join("altered/rocketmq");
+        copy_dir(&self.chart, &copy)?;
         let text = std::fs::read_to_string(copy.join(file))?;
         ensure!(text.contains(old), "{file} has no `{old}`");
         std::fs::write(copy.join(file), text.replacen(old, new, 1))?;
@@ -64,8 +64,8 @@ impl Place {
     }
 }
 
-fn native_package(folder: &Path, rmq: &Path) -> Result<PathBuf> {
-    let package = folder.join(PLUGIN);
+fn native_package(dir: &Path, rmq: &Path) -> Result<PathBuf> {
+    let package = dir.join(PLUGIN);
     let program = package.join("bin").join(PLUGIN);
     std::fs::create_dir_all(package.join("bin"))?;
     std::fs::write(package.join("plugin.yaml"), dist::with_version("packaging/rmq-post-renderer.plugin.yaml")?)?;
@@ -75,13 +75,13 @@ fn native_package(folder: &Path, rmq: &Path) -> Result<PathBuf> {
 }
 
 /// Copies a directory recursively, replacing the destination.
-pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
-    build::emptied(to)?;
+pub fn copy_dir(from: &Path, to: &Path) -> Result<()> {
+    build::recreate_dir(to)?;
     for entry in std::fs::read_dir(from)? {
         let (source, target) = (entry?.path(), to);
         let target = target.join(source.file_name().context("an entry without a name")?);
         if source.is_dir() {
-            copy_folder(&source, &target)?;
+            copy_dir(&source, &target)?;
         } else {
             std::fs::copy(&source, &target)?;
         }
@@ -91,30 +91,30 @@ pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
 
 impl Helm {
     /// Helm 3 takes the path of the post-renderer's executable.
-    fn three(folder: &Path, rmq: &Path, package: &Path) -> Result<Self> {
+    fn v3(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let post_renderer = ["--post-renderer".to_owned(), package.join("bin").join(PLUGIN).display().to_string()];
         Ok(Self {
             name: "helm-3",
             shows_errors: true,
-            program: go::installed("helm", go::HELM[0], Compiler::Quick)?,
-            home: folder.join("helm-3"),
+            program: go::ensure_installed("helm", go::HELM[0], Compiler::Unoptimised)?,
+            home: dir.join("helm-3"),
             rmq: rmq.to_owned(),
             post_renderer: post_renderer.to_vec(),
         })
     }
 
     /// Helm 4 needs the package installed as a plugin.
-    fn four(folder: &Path, rmq: &Path, package: &Path) -> Result<Self> {
+    fn v4(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let helm = Self {
             name: "helm-4",
             shows_errors: false,
-            program: go::installed("helm", go::HELM[1], Compiler::Quick)?,
-            home: folder.join("helm-4"),
+            program: go::ensure_installed("helm", go::HELM[1], Compiler::Unoptimised)?,
+            home: dir.join("helm-4"),
             rmq: rmq.to_owned(),
             post_renderer: ["--post-renderer", PLUGIN].map(str::to_owned).to_vec(),
         };
         let installed = helm.call(&["plugin".to_owned(), "install".to_owned(), package.display().to_string()], None)?;
-        ensure!(installed.status.success(), "helm plugin install: {}", words(&installed));
+        ensure!(installed.status.success(), "helm plugin install: {}", stderr_text(&installed));
         Ok(helm)
     }
 
@@ -126,29 +126,29 @@ impl Helm {
     /// Returns the output of `helm template` without the post-renderer.
     pub fn template_plain(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
         let output = self.call(&Self::template_call(chart, release, args), None)?;
-        ensure!(output.status.success(), "helm template {}: {}", args.join(" "), words(&output));
+        ensure!(output.status.success(), "helm template {}: {}", args.join(" "), stderr_text(&output));
         Ok(String::from_utf8(output.stdout)?)
     }
 
     /// Fails unless `helm template` rejects these values. Returns its stderr.
-    pub fn refused(&self, chart: &Path, release: (&str, &str), args: &[&str], report: &Path) -> Result<String> {
+    pub fn rejected(&self, chart: &Path, release: (&str, &str), args: &[&str], report: &Path) -> Result<String> {
         let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
         let args = [&self.post_renderer[..], &args].concat();
         let output = self.call(&Self::template_call(chart, release, &args), Some(report))?;
         ensure!(!output.status.success(), "{} was accepted", args.join(" "));
         ensure!(output.stdout.is_empty(), "{} printed something", args.join(" "));
-        Ok(words(&output))
+        Ok(stderr_text(&output))
     }
 
     /// Fails unless the chart passes `helm lint --strict`.
     pub fn lint(&self, chart: &Path) -> Result<()> {
         let output = self.call(&["lint".to_owned(), "--strict".to_owned(), chart.display().to_string()], None)?;
-        ensure!(output.status.success(), "helm lint: {}{}", String::from_utf8_lossy(&output.stdout), words(&output));
+        ensure!(output.status.success(), "helm lint: {}{}", String::from_utf8_lossy(&output.stdout), stderr_text(&output));
         Ok(())
     }
 
     /// Runs a shell command in a directory, with the `helm` and `rmq` under test on the PATH.
-    pub fn shell(&self, folder: &Path, line: &str) -> Result<Output> {
+    pub fn shell(&self, dir: &Path, line: &str) -> Result<Output> {
         let bin = self.home.join("bin");
         if !bin.is_dir() {
             std::fs::create_dir_all(&bin)?;
@@ -157,7 +157,7 @@ impl Helm {
         }
         let path = std::env::var("PATH").unwrap_or_default();
         let mut shell = Command::new("sh");
-        shell.args(["-ec", line]).env_clear().env("PATH", format!("{}:{path}", bin.display())).current_dir(folder);
+        shell.args(["-ec", line]).env_clear().env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
         self.isolate(&mut shell);
         Ok(shell.stdin(Stdio::null()).output()?)
     }
@@ -195,6 +195,6 @@ impl Helm {
     }
 }
 
-fn words(output: &Output) -> String {
+fn stderr_text(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).trim_end().to_owned()
 }

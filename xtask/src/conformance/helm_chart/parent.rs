@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::helm::{Helm, Place, copy_folder};
+use super::helm::{Helm, Fixture, copy_dir};
 use super::{RELEASE, compare};
 
 const CHART: &str = "\
@@ -34,28 +34,28 @@ spec: {containers: [{name: test, image: busybox}]}
 ";
 
 /// Fails unless both clusters render with distinct names, and disabling one subchart removes only that cluster.
-pub fn run(helm: &Helm, place: &Place) -> Result<()> {
-    let chart = make(place)?;
+pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
+    let chart = create_parent_chart(fixture)?;
     let both = compare::read(&helm.template(&chart, RELEASE, &[])?)?;
     let names = names(&both)?;
     let clusters = [("orders-events", 1), ("audit-log", 2)];
     for (name, groups) in clusters {
         let brokers = |entry: &&String| entry.starts_with(&format!("StatefulSet/{name}-broker"));
-        ensure!(names.iter().filter(brokers).count() == groups, "{name} has other brokers: {names:?}");
+        ensure!(names.iter().filter(brokers).count() == groups, "{name} has the wrong number of broker groups: {names:?}");
         ensure!(names.contains(&format!("Job/{name}-smoke-test")), "{name} has no test: {names:?}");
     }
     ensure!(names.contains(&"ConfigMap/shop".to_owned()) && names.contains(&"Pod/shop-test".to_owned()), "{names:?}");
-    ensure!(jobs(&both) == clusters.len(), "there are tests beside those of the chart: {names:?}");
-    let one =
+    ensure!(jobs(&both) == clusters.len(), "unexpected test Jobs: {names:?}");
+    let single =
         compare::read(&helm.template(&chart, RELEASE, &["--set".to_owned(), "audit.enabled=false".to_owned()])?)?;
-    let text = serde_json::to_string(&one)?;
-    ensure!(text.contains("orders-events-broker") && !text.contains("audit-log"), "the condition is not heeded");
+    let text = serde_json::to_string(&single)?;
+    ensure!(text.contains("orders-events-broker") && !text.contains("audit-log"), "the subchart's condition is ignored");
     Ok(())
 }
 
-fn make(place: &Place) -> Result<PathBuf> {
-    let chart = place.folder.join("shop");
-    copy_folder(&place.chart, &chart.join("charts/rocketmq"))?;
+fn create_parent_chart(fixture: &Fixture) -> Result<PathBuf> {
+    let chart = fixture.dir.join("shop");
+    copy_dir(&fixture.chart, &chart.join("charts/rocketmq"))?;
     std::fs::create_dir_all(chart.join("templates"))?;
     let write = |file: &str, text: &str| std::fs::write(Path::new(&chart).join(file), text);
     write("Chart.yaml", CHART)?;
@@ -70,7 +70,7 @@ fn names(objects: &[Value]) -> Result<Vec<String>> {
     let mut names = Vec::new();
     for object in objects {
         let name = format!("{}/{}", text(&object["kind"])?, text(&object["metadata"]["name"])?);
-        ensure!(!names.contains(&name), "{name} stands twice");
+        ensure!(!names.contains(&name), "{name} is duplicated");
         names.push(name);
     }
     Ok(names)

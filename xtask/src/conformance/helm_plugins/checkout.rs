@@ -7,12 +7,12 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Answer, Helm, VERSIONS, Version, rust_environment};
+use super::home::{Captured, Helm, VERSIONS, Version, rust_environment};
 use crate::process;
 use crate::support::build;
 
 /// Without cargo, the install hook must explain how to recover, and Helm must report the failure.
-pub fn says_why(version: Version) -> Result<()> {
+pub fn check_without_cargo(version: Version) -> Result<()> {
     let helm = Helm::new(version, "no-cargo")?;
     let (checkout, path) = (helm.home().join("checkout"), helm.home().join("path"));
     for file in ["plugin.yaml", "packaging/build-helm-plugin.sh"] {
@@ -23,10 +23,10 @@ pub fn says_why(version: Version) -> Result<()> {
     std::fs::create_dir_all(&path)?;
     symlink(process::find("sh").context("no sh")?, path.join("sh"))?;
     let helm = helm.with_path(path);
-    let answer = helm.install(&checkout, &[])?;
-    answer.failure(1, "there is no cargo to build it", "a checkout without cargo")?;
-    ensure!(answer.stderr.contains("helm plugin uninstall rmq"), "no way out:\n{}", answer.stderr);
-    helm.call(&["plugin", "uninstall", "rmq"])?.success("the way out").map(drop)
+    let captured = helm.install(&checkout, &[])?;
+    captured.failure(1, "there is no cargo to build it", "a checkout without cargo")?;
+    ensure!(captured.stderr.contains("helm plugin uninstall rmq"), "the error does not say how to recover:\n{}", captured.stderr);
+    helm.call(&["plugin", "uninstall", "rmq"])?.success("the suggested uninstall command").map(drop)
 }
 
 /// The pages with installation commands.
@@ -35,7 +35,7 @@ const PAGES: [&str; 3] = ["docs/install.md", "docs/lint.md", "docs/guides/gitops
 /// Runs each documented installation command outside the checkout, with a local Git URL.
 pub fn from_git() -> Result<()> {
     let scratch = std::env::temp_dir().join(format!("rmq-from-git-{}", std::process::id()));
-    build::emptied(&scratch)?;
+    build::recreate_dir(&scratch)?;
     let result = Source::new(&scratch).and_then(|source| source.check());
     std::fs::remove_dir_all(&scratch)?;
     result
@@ -86,9 +86,9 @@ impl<'a> Source<'a> {
 
     fn cargo_install(&self, line: &str) -> Result<()> {
         let home = self.scratch.join("home");
-        build::emptied(&home)?;
+        build::recreate_dir(&home)?;
         self.run(Command::new("sh").env("HOME", &home).env("CARGO_INSTALL_ROOT", home.join(".rmq")), line, &home)?;
-        let output = Answer::of(Command::new(home.join(".rmq/bin/rmq")).arg("version"))?.success("rmq version")?;
+        let output = Captured::from_command(Command::new(home.join(".rmq/bin/rmq")).arg("version"))?.success("rmq version")?;
         ensure!(output.ends_with("Runtime: native\n"), "{output}");
         Ok(())
     }
@@ -112,6 +112,6 @@ impl<'a> Source<'a> {
     fn run(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
         shell.envs(rust_environment()).env("RMQ_URL", &self.url).env("RMQ_COMMIT", &self.commit);
         shell.env("CARGO_TARGET_DIR", build::target().join("from-git")).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
-        Answer::of(shell.args(["-e", "-c", line]).current_dir(directory))?.success(line)
+        Captured::from_command(shell.args(["-e", "-c", line]).current_dir(directory))?.success(line)
     }
 }

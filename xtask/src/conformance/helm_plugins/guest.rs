@@ -16,7 +16,7 @@ const HEAD: &str = r#"(module
 "#;
 
 /// Returns a module that fails with its input as the error message.
-pub fn saying_its_input() -> Result<Vec<u8>> {
+pub fn echo_input_as_error() -> Result<Vec<u8>> {
     module(
         "    (local.set $start (call $alloc (call $input_length)))
     (block $done (loop $next
@@ -30,7 +30,7 @@ pub fn saying_its_input() -> Result<Vec<u8>> {
 }
 
 /// Returns a module that succeeds with this output.
-pub fn putting_out(output: &str) -> Result<Vec<u8>> {
+pub fn with_output(output: &str) -> Result<Vec<u8>> {
     let length = output.len();
     let mut body = format!("    (local.set $start (call $alloc (i64.const {length})))\n");
     for (at, byte) in output.bytes().enumerate() {

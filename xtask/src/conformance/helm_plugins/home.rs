@@ -30,7 +30,7 @@ pub struct Helm {
 
 /// The exit code and output of a command.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct Captured {
     /// `None` if a signal terminated the process.
     pub code: Option<i32>,
     pub stdout: Vec<u8>,
@@ -41,14 +41,14 @@ impl Helm {
     /// Sets up Helm with an empty home directory of this name.
     pub fn new(version: Version, name: &str) -> Result<Self> {
         let module = go::HELM[usize::from(version == Version::Four)];
-        let home = folder().join(format!("{version:?}-{name}").to_lowercase());
-        build::emptied(&home)?;
-        Ok(Self { version, program: go::installed("helm", module, Compiler::Quick)?, home, path: None })
+        let home = dir().join(format!("{version:?}-{name}").to_lowercase());
+        build::recreate_dir(&home)?;
+        Ok(Self { version, program: go::ensure_installed("helm", module, Compiler::Unoptimised)?, home, path: None })
     }
 
     /// Restricts the PATH to this directory.
-    pub fn with_path(mut self, folder: PathBuf) -> Self {
-        self.path = Some(folder);
+    pub fn with_path(mut self, dir: PathBuf) -> Self {
+        self.path = Some(dir);
         self
     }
 
@@ -58,7 +58,7 @@ impl Helm {
     }
 
     /// Returns whether a post-renderer can add test hooks to a release.
-    pub fn takes_tests(&self) -> bool {
+    pub fn supports_added_tests(&self) -> bool {
         self.version == Version::Four
     }
 
@@ -75,8 +75,8 @@ impl Helm {
     /// Returns a PATH with these directories first, then this Helm, then the PATH of this process.
     pub fn path_with_helm(&self, first: &[&Path]) -> Result<OsString> {
         let rest = std::env::var_os("PATH").unwrap_or_default();
-        let own = first.iter().copied().chain(self.program.parent()).map(Path::to_path_buf);
-        Ok(std::env::join_paths(own.chain(std::env::split_paths(&rest)))?)
+        let leading = first.iter().copied().chain(self.program.parent()).map(Path::to_path_buf);
+        Ok(std::env::join_paths(leading.chain(std::env::split_paths(&rest)))?)
     }
 
     /// Returns a Helm command that runs in the project root, with empty stdin.
@@ -96,24 +96,24 @@ impl Helm {
         };
         command.env("HELM_DATA_HOME", self.home.join("data")).env("HELM_CONFIG_HOME", self.home.join("config"));
         // All homes share one cache, so that Helm 4 compiles each WebAssembly module only once.
-        command.env("HELM_CACHE_HOME", folder().join("cache")).stdin(Stdio::null());
+        command.env("HELM_CACHE_HOME", dir().join("cache")).stdin(Stdio::null());
         command
     }
 
     /// Runs Helm with these arguments.
-    pub fn call(&self, args: &[&str]) -> Result<Answer> {
-        Answer::of(&mut self.command(args))
+    pub fn call(&self, args: &[&str]) -> Result<Captured> {
+        Captured::from_command(&mut self.command(args))
     }
 
     /// Runs Helm with a file as stdin.
-    pub fn read(&self, args: &[&str], stdin: &Path) -> Result<Answer> {
+    pub fn read(&self, args: &[&str], stdin: &Path) -> Result<Captured> {
         let file = File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
-        Answer::of(self.command(args).stdin(file))
+        Captured::from_command(self.command(args).stdin(file))
     }
 
     /// Installs a plugin from a directory or an archive.
-    pub fn install(&self, source: &Path, flags: &[&str]) -> Result<Answer> {
-        let source = source.to_str().context("a path that is no text")?;
+    pub fn install(&self, source: &Path, flags: &[&str]) -> Result<Captured> {
+        let source = source.to_str().context("a path is not valid UTF-8")?;
         self.call(&[&["plugin", "install", source], flags].concat())
     }
 }
@@ -131,13 +131,13 @@ pub fn rust_environment() -> Vec<(OsString, OsString)> {
 }
 
 /// Returns the parent of all Helm home directories.
-pub fn folder() -> PathBuf {
+pub fn dir() -> PathBuf {
     build::target().join("helm-plugins")
 }
 
-impl Answer {
+impl Captured {
     /// Runs a command and captures its output.
-    pub fn of(command: &mut Command) -> Result<Self> {
+    pub fn from_command(command: &mut Command) -> Result<Self> {
         let output = command.output().with_context(|| format!("cannot start {command:?}"))?;
         let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
         Ok(Self { code: output.status.code(), stdout: output.stdout, stderr })
@@ -149,15 +149,15 @@ impl Answer {
     }
 
     /// Returns stdout, or fails if the exit code is not 0.
-    pub fn success(self, what: &str) -> Result<String> {
-        ensure!(self.code == Some(0), "{what}: exit code {:?}\n{}{}", self.code, self.text(), self.stderr);
+    pub fn success(self, description: &str) -> Result<String> {
+        ensure!(self.code == Some(0), "{description}: exit code {:?}\n{}{}", self.code, self.text(), self.stderr);
         Ok(self.text())
     }
 
     /// Fails unless the command exited with `code` and its stderr contains `message`.
-    pub fn failure(&self, code: i32, words: &str, what: &str) -> Result<()> {
-        let is_right = self.code == Some(code) && self.stderr.contains(words);
-        ensure!(is_right, "{what}: expected exit code {code} and {words:?}, found {:?}\n{}", self.code, self.stderr);
+    pub fn failure(&self, code: i32, message: &str, description: &str) -> Result<()> {
+        let is_expected = self.code == Some(code) && self.stderr.contains(message);
+        ensure!(is_expected, "{description}: expected exit code {code} and {message:?}, found {:?}\n{}", self.code, self.stderr);
         Ok(())
     }
 }

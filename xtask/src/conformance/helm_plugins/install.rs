@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Answer, Helm, Version, rust_environment};
+use super::home::{Captured, Helm, Version, rust_environment};
 use super::native;
 use crate::process;
 use crate::support::build;
@@ -26,8 +26,8 @@ pub fn run() -> Result<()> {
     let three = Helm::new(Version::Three, "install")?;
     let home = three.home().join("Li's home");
     let user = User { three, four: Helm::new(Version::Four, "install")?, home, kubectl: kubernetes::build()? };
-    native::neighbour(&user.three)?;
-    build::emptied(&user.bin())?;
+    native::install_neighbour(&user.three)?;
+    build::recreate_dir(&user.bin())?;
     process::step("another program is not overwritten", || keeps_other_programs(&user))?;
     let before = user.files()?;
     let output =
@@ -49,12 +49,12 @@ impl User {
     }
 
     /// Runs a shell command in the checkout, with the given Helm on the PATH.
-    fn shell(&self, helm: &Helm, line: &str) -> Result<Answer> {
+    fn shell(&self, helm: &Helm, line: &str) -> Result<Captured> {
         let mut shell = helm.run(Path::new("bash"));
         shell.envs(rust_environment()).env("CARGO_INSTALL_ROOT", self.home.join(".cargo")).env("HOME", &self.home);
         shell.env("HELM_DATA_HOME", self.three.home().join("data"));
         shell.env("PATH", helm.path_with_helm(&[&self.bin(), &self.kubectl])?);
-        Answer::of(shell.args(["--norc", "-e", "-c", line]))
+        Captured::from_command(shell.args(["--norc", "-e", "-c", line]))
     }
 
     /// Returns the files and links in the home directory and in Helm's plugin directory.

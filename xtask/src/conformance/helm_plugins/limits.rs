@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use super::home::{Helm, Version};
-use super::{Party, guest, native};
+use super::{Fixture, guest, native};
 
 /// Plausible outputs of a WebAssembly post-renderer, each with Helm's exit code and error message.
 const OUTPUTS: [(&str, i32, &str); 4] = [
@@ -16,41 +16,41 @@ const OUTPUTS: [(&str, i32, &str); 4] = [
 ];
 
 /// A failure can mean that Helm has lifted a limitation.
-pub fn check(party: &Party) -> Result<()> {
-    post_renderer_in_wasm()?;
-    new_form_in_helm_3(party)
+pub fn check(fixture: &Fixture) -> Result<()> {
+    check_wasm_post_renderer()?;
+    check_new_format_in_helm_3(fixture)
 }
 
 /// Helm 4 passes no manifests to a WebAssembly post-renderer, and cannot read any from its output.
-fn post_renderer_in_wasm() -> Result<()> {
+fn check_wasm_post_renderer() -> Result<()> {
     let helm = Helm::new(Version::Four, "wasm-post-renderer")?;
-    let folder = helm.home().join("wasm-post-renderer");
-    std::fs::create_dir_all(&folder)?;
+    let dir = helm.home().join("wasm-post-renderer");
+    std::fs::create_dir_all(&dir)?;
     let metadata =
         "apiVersion: v1\ntype: postrenderer/v1\nname: wasm-post-renderer\nversion: 0.1.0\nruntime: extism/v1\n";
-    std::fs::write(folder.join("plugin.yaml"), metadata)?;
-    std::fs::write(folder.join("plugin.wasm"), guest::saying_its_input()?)?;
-    helm.install(&folder, &[])?.success("install a post-renderer in WebAssembly")?;
+    std::fs::write(dir.join("plugin.yaml"), metadata)?;
+    std::fs::write(dir.join("plugin.wasm"), guest::echo_input_as_error()?)?;
+    helm.install(&dir, &[])?.success("install a post-renderer in WebAssembly")?;
     let call = ["template", "merged", "tests/tools/helm/chart", "--post-renderer", "wasm-post-renderer"];
-    let why = "a post-renderer in WebAssembly; when it works, rmq can be one";
-    helm.call(&call)?.failure(1, r#"{"manifests":{},"extraArgs":[]}"#, why)?;
-    for (output, code, words) in OUTPUTS {
-        std::fs::write(folder.join("plugin.wasm"), guest::putting_out(output)?)?;
-        helm.call(&call)?.failure(code, words, &format!("{why}: {output}"))?;
+    let description = "a post-renderer in WebAssembly; if Helm now supports this, rmq can ship one";
+    helm.call(&call)?.failure(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
+    for (output, code, message) in OUTPUTS {
+        std::fs::write(dir.join("plugin.wasm"), guest::with_output(output)?)?;
+        helm.call(&call)?.failure(code, message, &format!("{description}: {output}"))?;
     }
     Ok(())
 }
 
 /// A plugin in the Helm 4 format disables all plugins of Helm 3, even if its installation fails.
-fn new_form_in_helm_3(party: &Party) -> Result<()> {
+fn check_new_format_in_helm_3(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Three, "new-form")?;
-    native::neighbour(&helm)?;
-    let package = party.shipped.package("rmq-wasm");
+    native::install_neighbour(&helm)?;
+    let package = fixture.artifacts.package("rmq-wasm");
     let failed = helm.install(&package, &[])?;
-    failed.failure(1, "unknown field \"apiVersion\"", "a plugin in the new form in Helm 3")?;
+    failed.failure(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
     let link = helm.plugins().join("rmq-wasm");
     ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/helm-plugins.md says it does");
-    helm.call(&["neighbour"])?.failure(1, "unknown command \"neighbour\"", "plugins beside one in the new form")?;
+    helm.call(&["neighbour"])?.failure(1, "unknown command \"neighbour\"", "plugins beside one in the Helm 4 format")?;
     helm.call(&["plugin", "list"])?.failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
     remove(&link)?;
     helm.call(&["neighbour"])?.success("plugins after the link is removed").map(drop)

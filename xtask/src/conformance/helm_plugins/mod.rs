@@ -21,17 +21,17 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Result, ensure};
 
-use crate::dist::{self, Shipped};
+use crate::dist::{self, Artifacts};
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::support::system::System;
-use home::{Answer, VERSIONS};
+use crate::support::platform::Platform;
+use home::{Captured, VERSIONS};
 
 /// A placeholder for the download URL of the packages.
 const URL: &str = "https://packages.example/rmq";
 
 /// Development builds render every n-th example. Release builds render all of them.
-const SAMPLE: usize = 5;
+const EXAMPLE_STRIDE: usize = 5;
 
 /// Checks packages of development builds.
 pub fn run() -> Result<()> {
@@ -44,52 +44,52 @@ pub fn run_shipped() -> Result<()> {
 }
 
 fn check(profile: Profile) -> Result<()> {
-    let shipped = make(profile)?;
+    let artifacts = make(profile)?;
     // Helm passes every example the same way, and the step `wasm` compares all of them.
-    let examples = examples()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { SAMPLE }).collect();
-    let party = Party { shipped, rmq: build::native("rmq", profile)?, examples };
+    let examples = examples()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { EXAMPLE_STRIDE }).collect();
+    let fixture = Fixture { artifacts, rmq: build::native("rmq", profile)?, examples };
     if profile == Profile::Dist {
-        process::step("packages are the same bytes again", || same_again(&party, profile))?;
+        process::step("reproducible packages", || check_reproducible(&fixture, profile))?;
     }
     process::step("helm rmq, in Helm 3 and Helm 4", || {
-        VERSIONS.iter().try_for_each(|helm| native::check(&party, *helm))
+        VERSIONS.iter().try_for_each(|helm| native::check(&fixture, *helm))
     })?;
-    process::step("helm rmq-wasm", || wasm::check(&party))?;
-    process::step("the post-renderer", || post_renderer::check(&party))?;
-    process::step("archives", || archives::check(&party))?;
-    process::step("signatures", || signed::check(&party))?;
-    process::step("the lines of the page", || page::check(&party))?;
+    process::step("helm rmq-wasm", || wasm::check(&fixture))?;
+    process::step("the post-renderer", || post_renderer::check(&fixture))?;
+    process::step("archives", || archives::check(&fixture))?;
+    process::step("signatures", || signed::check(&fixture))?;
+    process::step("the documented commands", || page::check(&fixture))?;
     process::step("a checkout that cannot be built", || {
-        VERSIONS.iter().try_for_each(|helm| checkout::says_why(*helm))
+        VERSIONS.iter().try_for_each(|helm| checkout::check_without_cargo(*helm))
     })?;
-    process::step("what Helm cannot do", || limits::check(&party))?;
-    println!("    {} examples, each the same bytes through both plugins", party.examples.len());
+    process::step("known limitations of Helm", || limits::check(&fixture))?;
+    println!("    {} examples, with identical output from both plugins", fixture.examples.len());
     Ok(())
 }
 
 /// Builds the packages for this machine, with checksums and a krew manifest.
-fn make(profile: Profile) -> Result<Shipped> {
-    let shipped = dist::make(profile, &[System::here()?], None)?;
-    dist::release::finish(&shipped.folder, Some(URL), None)?;
-    Ok(shipped)
+fn make(profile: Profile) -> Result<Artifacts> {
+    let artifacts = dist::make(profile, &[Platform::host()?], None)?;
+    dist::release::finish(&artifacts.dir, Some(URL), None)?;
+    Ok(artifacts)
 }
 
 /// The packages under test, the native `rmq` to compare them with, and the example values files.
-struct Party {
-    shipped: Shipped,
+struct Fixture {
+    artifacts: Artifacts,
     rmq: PathBuf,
     examples: Vec<PathBuf>,
 }
 
-impl Party {
+impl Fixture {
     /// Runs the native `rmq` without Helm.
-    fn rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<Answer> {
+    fn rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<Captured> {
         let mut command = Command::new(&self.rmq);
         command.args(args).env_clear().current_dir(process::project_root()).stdin(Stdio::null());
         if let Some(stdin) = stdin {
             command.stdin(std::fs::File::open(stdin)?);
         }
-        Answer::of(&mut command)
+        Captured::from_command(&mut command)
     }
 }
 
@@ -105,11 +105,11 @@ fn examples() -> Result<Vec<PathBuf>> {
 }
 
 /// Builds the packages again, and fails if any checksum changes.
-fn same_again(party: &Party, profile: Profile) -> Result<()> {
-    let sums = || std::fs::read_to_string(party.shipped.folder.join(dist::CHECKSUMS));
+fn check_reproducible(fixture: &Fixture, profile: Profile) -> Result<()> {
+    let sums = || std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS));
     let first = sums()?;
     make(profile)?;
-    ensure!(first == sums()?, "made a second time, the packages differ:\n{first}\n{}", sums()?);
+    ensure!(first == sums()?, "the packages differ after a second build:\n{first}\n{}", sums()?);
     ensure!(first.lines().count() == 7, "expected the checksums of six archives and a manifest, found\n{first}");
     Ok(())
 }

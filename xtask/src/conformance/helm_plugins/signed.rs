@@ -5,8 +5,8 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::home::{Helm, Version, folder};
-use super::{Party, URL, archives::PLUGINS};
+use super::home::{Helm, Version, dir};
+use super::{Fixture, URL, archives::PLUGINS};
 use crate::support::build;
 use crate::{dist, process};
 
@@ -36,35 +36,35 @@ impl Drop for Gpg {
 }
 
 /// Signs copies of the archives as the release workflow does, and verifies them as docs/releases.md describes.
-pub fn check(party: &Party) -> Result<()> {
+pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Four, "signed")?;
-    let release = folder().join("signed-release");
-    build::emptied(&release)?;
+    let release = dir().join("signed-release");
+    build::recreate_dir(&release)?;
     for name in PLUGINS {
-        let archive = party.shipped.archive(name)?;
+        let archive = fixture.artifacts.archive(name)?;
         std::fs::copy(&archive, release.join(archive.file_name().unwrap_or_default()))?;
     }
     let gpg = Gpg::new()?;
     let key = ["--batch", "--quiet", "--passphrase", "", "--quick-generate-key", "rmq of a test", "rsa3072", "sign"];
     process::output(&mut gpg.command("gpg", &key))?;
-    let place = release.display().to_string();
-    process::output(&mut gpg.command(std::env::current_exe()?, &["release", &place, URL, "rmq"]))?;
+    let release_path = release.display().to_string();
+    process::output(&mut gpg.command(std::env::current_exe()?, &["release", &release_path, URL, "rmq"]))?;
     let sums = format!("{}.asc", dist::CHECKSUMS);
     process::output(gpg.command("gpg", &["--verify", &sums, dist::CHECKSUMS]).current_dir(&release))?;
 
     let keyring = release.join("rmq.gpg").display().to_string();
     for name in PLUGINS {
-        let archive = release.join(party.shipped.archive(name)?.file_name().unwrap_or_default());
+        let archive = release.join(fixture.artifacts.archive(name)?.file_name().unwrap_or_default());
         helm.install(&archive, &["--keyring", &keyring])?.success("a signed archive")?;
         helm.call(&["plugin", "uninstall", name])?.success("uninstall")?;
-        one_more_byte(&archive)?;
-        let refused = helm.install(&archive, &["--keyring", &keyring])?;
-        refused.failure(1, "sum does not match", "an archive that was changed after it was signed")?;
+        append_byte(&archive)?;
+        let rejected = helm.install(&archive, &["--keyring", &keyring])?;
+        rejected.failure(1, "sum does not match", "an archive that was changed after it was signed")?;
     }
     Ok(())
 }
 
-fn one_more_byte(archive: &Path) -> Result<()> {
+fn append_byte(archive: &Path) -> Result<()> {
     let mut bytes = std::fs::read(archive)?;
     bytes.push(0);
     Ok(std::fs::write(archive, bytes)?)

@@ -4,42 +4,42 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Answer, Helm, Version};
+use super::home::{Captured, Helm, Version};
 use super::post_renderer::CHART;
-use super::{Party, native};
+use super::{Fixture, native};
 
 /// The line that Helm prints after the plugin's own error output.
-const SUMMARY: &str = "Error: plugin error: rmq ends with exit code 2; the reason stands above\n";
+const HELM_ERROR_LINE: &str = "Error: plugin error: rmq ends with exit code 2; the reason stands above\n";
 
-pub fn check(party: &Party) -> Result<()> {
+pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(Version::Four, "all")?;
-    helm.call(&["rmq-wasm", "render"])?.failure(1, "unknown command \"rmq-wasm\"", "before the plugin is there")?;
+    helm.call(&["rmq-wasm", "render"])?.failure(1, "unknown command \"rmq-wasm\"", "before the plugin is installed")?;
     for name in ["rmq", "rmq-post-renderer", "rmq-wasm"] {
-        helm.install(&party.shipped.package(name), &[])?.success(name)?;
+        helm.install(&fixture.artifacts.package(name), &[])?.success(name)?;
     }
-    three_are_listed(&helm)?;
-    helm.call(&["rmq", "version"])?.success("helm rmq beside the others")?;
-    for example in &party.examples {
-        let file = example.to_str().context("a path that is no text")?;
+    check_plugin_list(&helm)?;
+    helm.call(&["rmq", "version"])?.success("helm rmq alongside the other plugins")?;
+    for example in &fixture.examples {
+        let file = example.to_str().context("a path is not valid UTF-8")?;
         for args in [&["render", "-f", "-"][..], &["render", "mq", "-f", "-", "-o", "json", "--message-format", "json"]]
         {
-            same(party, &helm, args, example).with_context(|| file.to_owned())?;
+            ensure_same(fixture, &helm, args, example).with_context(|| file.to_owned())?;
         }
     }
     let minimal = Path::new("examples/minimal.yaml");
-    same(party, &helm, &["schema"], minimal)?;
-    same(party, &helm, &["init"], minimal)?;
-    same(party, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
+    ensure_same(fixture, &helm, &["schema"], minimal)?;
+    ensure_same(fixture, &helm, &["init"], minimal)?;
+    ensure_same(fixture, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
     let stream = helm.home().join("stream.yaml");
     std::fs::write(&stream, helm.call(&CHART)?.success("helm template")?)?;
-    same(party, &helm, &["post-render"], &stream)?;
-    namespaces(party, &helm)?;
-    failures(party, &helm)?;
-    words_of_the_plugin(&helm)
+    ensure_same(fixture, &helm, &["post-render"], &stream)?;
+    check_namespaces(fixture, &helm)?;
+    check_failures(fixture, &helm)?;
+    check_help_and_completion(&helm)
 }
 
 /// Fails unless `helm plugin list` shows all three plugins with the right version, type and API version.
-pub fn three_are_listed(helm: &Helm) -> Result<()> {
+pub fn check_plugin_list(helm: &Helm) -> Result<()> {
     let list = helm.call(&["plugin", "list"])?.success("plugin list")?;
     let rows: Vec<Vec<&str>> = list.lines().map(|line| line.split_whitespace().take(4).collect()).collect();
     let version = crate::dist::VERSION;
@@ -48,41 +48,41 @@ pub fn three_are_listed(helm: &Helm) -> Result<()> {
         ["rmq-post-renderer", version, "postrenderer/v1", "v1"],
         ["rmq-wasm", version, "cli/v1", "v1"],
     ] {
-        ensure!(rows.iter().any(|found| *found == row), "plugin list does not show {row:?}:\n{list}");
+        ensure!(rows.iter().any(|actual| *actual == row), "plugin list does not show {row:?}:\n{list}");
     }
     Ok(())
 }
 
 /// The same arguments and stdin must give the same result natively and in the sandbox.
-fn same(party: &Party, helm: &Helm, args: &[&str], stdin: &Path) -> Result<()> {
-    let want = party.rmq(args, Some(stdin))?;
-    let found = helm.read(&[&["rmq-wasm"], args].concat(), stdin)?;
-    ensure!(want.code == Some(0) && !want.stdout.is_empty(), "rmq {}: {}", args.join(" "), want.stderr);
-    ensure!(found == want, "helm rmq-wasm {} differs from rmq: {}", args.join(" "), native::difference(&want, &found));
+fn ensure_same(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &Path) -> Result<()> {
+    let expected = fixture.rmq(args, Some(stdin))?;
+    let actual = helm.read(&[&["rmq-wasm"], args].concat(), stdin)?;
+    ensure!(expected.code == Some(0) && !expected.stdout.is_empty(), "rmq {}: {}", args.join(" "), expected.stderr);
+    ensure!(actual == expected, "helm rmq-wasm {} differs from rmq: {}", args.join(" "), native::difference(&expected, &actual));
     Ok(())
 }
 
-fn namespaces(party: &Party, helm: &Helm) -> Result<()> {
-    for (words, want) in [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")] {
-        let found = helm.call(&[&["rmq-wasm", "render"], words].concat())?.success("helm rmq-wasm render")?;
-        let native = party.rmq(&["render", "-n", want], None)?.success("rmq render")?;
-        ensure!(found == native, "helm rmq-wasm render {} does not put objects into {want}", words.join(" "));
+fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
+    for (words, expected) in [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")] {
+        let actual = helm.call(&[&["rmq-wasm", "render"], words].concat())?.success("helm rmq-wasm render")?;
+        let native = fixture.rmq(&["render", "-n", expected], None)?.success("rmq render")?;
+        ensure!(actual == native, "helm rmq-wasm render {} does not put objects into {expected}", words.join(" "));
     }
     Ok(())
 }
 
 /// On failure, stderr must be the native program's output followed by one line from Helm.
-fn failures(party: &Party, helm: &Helm) -> Result<()> {
+fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
     for args in [
         &["render", "--set", "broker.replicas=1"][..],
         &["render", "--set", "mode=standalone", "--set", "x=1"],
         &["render", "--set-json", r#"broker.tolerations=[{"kye":"x"}]"#],
     ] {
-        let native = party.rmq(args, None)?;
+        let native = fixture.rmq(args, None)?;
         ensure!(native.code == Some(2), "rmq {}: {:?}", args.join(" "), native.code);
-        let want = Answer { code: Some(1), stdout: Vec::new(), stderr: native.stderr + SUMMARY };
-        let found = helm.call(&[&["rmq-wasm"], args].concat())?;
-        ensure!(found == want, "helm rmq-wasm {}: {}", args.join(" "), native::difference(&want, &found));
+        let expected = Captured { code: Some(1), stdout: Vec::new(), stderr: native.stderr + HELM_ERROR_LINE };
+        let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
+        ensure!(actual == expected, "helm rmq-wasm {}: {}", args.join(" "), native::difference(&expected, &actual));
     }
     for (args, words) in [
         (&["render", "-f", "examples/minimal.yaml"][..], "helm rmq-wasm render -f - < values.yaml"),
@@ -92,18 +92,18 @@ fn failures(party: &Party, helm: &Helm) -> Result<()> {
         (&["rendre"], "Usage: helm rmq-wasm"),
         (&[], "Usage: helm rmq-wasm"),
     ] {
-        let found = helm.call(&[&["rmq-wasm"], args].concat())?;
-        found.failure(1, words, &format!("helm rmq-wasm {}", args.join(" ")))?;
-        let is_whole = found.stdout.is_empty() && found.stderr.ends_with(SUMMARY) && !found.stderr.contains("panic");
-        ensure!(is_whole, "helm rmq-wasm {}:\n{}", args.join(" "), found.stderr);
+        let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
+        actual.failure(1, words, &format!("helm rmq-wasm {}", args.join(" ")))?;
+        let is_complete = actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
+        ensure!(is_complete, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);
     }
     Ok(())
 }
 
-fn words_of_the_plugin(helm: &Helm) -> Result<()> {
-    let said = helm.call(&["rmq-wasm", "render", "--help"])?.success("helm rmq-wasm render --help")?;
+fn check_help_and_completion(helm: &Helm) -> Result<()> {
+    let text = helm.call(&["rmq-wasm", "render", "--help"])?.success("helm rmq-wasm render --help")?;
     for words in ["Usage: helm rmq-wasm render", "helm rmq-wasm render mq -f - < values.yaml -n mq", "no files"] {
-        ensure!(said.contains(words), "the help does not say {words:?}:\n{said}");
+        ensure!(text.contains(words), "the help does not say {words:?}:\n{text}");
     }
     let commands = helm.call(&["__complete", "rmq-wasm", "ren"])?.success("helm __complete")?;
     ensure!(commands.starts_with("render\n"), "helm __complete rmq-wasm ren offers {commands}");

@@ -8,18 +8,18 @@ use rmq::yaml::{Duplicates, parse};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::answer::Expected;
+use super::outcome::Expected;
 use crate::process;
 
 /// A program under comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Party {
+pub enum Program {
     Helm3,
     Helm4,
     Rmq,
 }
 
-impl Party {
+impl Program {
     pub const ALL: [Self; 3] = [Self::Helm3, Self::Helm4, Self::Rmq];
 
     pub fn name(self) -> &'static str {
@@ -45,7 +45,7 @@ pub struct Case {
     values: Option<Value>,
     #[serde(default)]
     refused: bool,
-    helm4: Option<Differing>,
+    helm4: Option<Helm4Override>,
     pub rmq: Option<Deviation>,
     #[serde(default)]
     pub planted: bool,
@@ -54,7 +54,7 @@ pub struct Case {
 /// The result in Helm 4, where it differs from Helm 3.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Differing {
+struct Helm4Override {
     values: Option<Value>,
     #[serde(default)]
     refused: bool,
@@ -76,31 +76,31 @@ pub fn read() -> Result<Vec<Case>> {
     let mut sources = Sources::new();
     let source = sources.add("cases.yaml", text.as_str());
     let tree = parse(source, &text, Span::new(0, text.len()), Duplicates::Refuse);
-    let tree = tree.map_err(|found| anyhow!("{}: {found:?}", path.display()))?;
+    let tree = tree.map_err(|errors| anyhow!("{}: {errors:?}", path.display()))?;
     let cases: Vec<Case> = serde_json::from_value(serde_json::to_value(&tree)?)?;
     for (number, case) in cases.iter().enumerate() {
-        for party in Party::ALL {
-            case.expected(party).with_context(|| case.name.clone())?;
+        for program in Program::ALL {
+            case.expected(program).with_context(|| case.name.clone())?;
         }
-        let stands_twice = cases[..number].iter().any(|other| other.name == case.name);
-        ensure!(!stands_twice, "two cases are called `{}`", case.name);
+        let is_duplicate = cases[..number].iter().any(|other| other.name == case.name);
+        ensure!(!is_duplicate, "two cases are called `{}`", case.name);
     }
     Ok(cases)
 }
 
 impl Case {
     /// Returns the expected result for one program.
-    pub fn expected(&self, party: Party) -> Result<Expected> {
+    pub fn expected(&self, program: Program) -> Result<Expected> {
         let usual = || expected(self.values.as_ref(), self.refused);
-        match (party, &self.helm4, &self.rmq) {
-            (Party::Helm3, ..) | (Party::Helm4, None, _) => usual(),
-            (Party::Helm4, Some(differing), _) => expected(differing.values.as_ref(), differing.refused),
-            (Party::Rmq, _, Some(deviation)) => deviation.expected(),
+        match (program, &self.helm4, &self.rmq) {
+            (Program::Helm3, ..) | (Program::Helm4, None, _) => usual(),
+            (Program::Helm4, Some(helm4), _) => expected(helm4.values.as_ref(), helm4.refused),
+            (Program::Rmq, _, Some(deviation)) => deviation.expected(),
             // Where the Helm versions differ, rmq follows Helm 4.
-            (Party::Rmq, Some(differing), None) => {
-                expected(differing.values.as_ref(), differing.refused).map(Expected::without_nothing)
+            (Program::Rmq, Some(helm4), None) => {
+                expected(helm4.values.as_ref(), helm4.refused).map(Expected::without_empty)
             }
-            (Party::Rmq, None, None) => usual().map(Expected::without_nothing),
+            (Program::Rmq, None, None) => usual().map(Expected::without_empty),
         }
     }
 }
@@ -109,8 +109,8 @@ impl Deviation {
     fn expected(&self) -> Result<Expected> {
         ensure!(!self.because.is_empty(), "a deviation without a reason");
         match (&self.values, &self.refused) {
-            (Some(values), None) => Ok(Expected::Values(values.clone()).without_nothing()),
-            (None, Some(code)) => Ok(Expected::Refused(Some(code.clone()))),
+            (Some(values), None) => Ok(Expected::Values(values.clone()).without_empty()),
+            (None, Some(code)) => Ok(Expected::Rejected(Some(code.clone()))),
             _ => bail!("expected either `values` or `refused`"),
         }
     }
@@ -119,7 +119,7 @@ impl Deviation {
 fn expected(values: Option<&Value>, refused: bool) -> Result<Expected> {
     match (values, refused) {
         (Some(values), false) => Ok(Expected::Values(values.clone())),
-        (None, true) => Ok(Expected::Refused(None)),
+        (None, true) => Ok(Expected::Rejected(None)),
         _ => bail!("expected either `values` or `refused: true`"),
     }
 }
@@ -133,24 +133,24 @@ mod tests {
     }
 
     #[test]
-    fn each_party_has_its_own_expectation() {
+    fn each_program_has_its_own_expectation() {
         let usual = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
-        assert_eq!(usual.expected(Party::Helm3).unwrap(), Expected::Values(serde_json::json!({"a": null, "b": 1})));
-        assert_eq!(usual.expected(Party::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
+        assert_eq!(usual.expected(Program::Helm3).unwrap(), Expected::Values(serde_json::json!({"a": null, "b": 1})));
+        assert_eq!(usual.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
         let newer = case(r#"{"case": "a", "args": [], "refused": true, "helm4": {"values": {}}}"#);
-        assert_eq!(newer.expected(Party::Helm3).unwrap(), Expected::Refused(None));
-        assert_eq!(newer.expected(Party::Rmq).unwrap(), newer.expected(Party::Helm4).unwrap());
+        assert_eq!(newer.expected(Program::Helm3).unwrap(), Expected::Rejected(None));
+        assert_eq!(newer.expected(Program::Rmq).unwrap(), newer.expected(Program::Helm4).unwrap());
     }
 
     #[test]
-    fn rows_that_say_nothing_or_two_things_are_refused() {
+    fn rejects_missing_or_contradictory_expectations() {
         for text in [
             r#"{"case": "a", "args": []}"#,
             r#"{"case": "a", "args": [], "values": {}, "refused": true}"#,
             r#"{"case": "a", "args": [], "values": {}, "rmq": {"because": "b"}}"#,
             r#"{"case": "a", "args": [], "values": {}, "rmq": {"refused": "RMQ010", "because": ""}}"#,
         ] {
-            assert!(Party::ALL.iter().any(|party| case(text).expected(*party).is_err()), "{text}");
+            assert!(Program::ALL.iter().any(|program| case(text).expected(*program).is_err()), "{text}");
         }
     }
 }

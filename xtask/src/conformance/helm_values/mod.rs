@@ -3,7 +3,7 @@
 //! tests/tools/helm/cases.yaml has the cases, with hand-written expectations. Each case's directory is kept in
 //! target/helm-values for debugging.
 
-mod answer;
+mod outcome;
 mod case;
 
 use std::path::{Path, PathBuf};
@@ -14,10 +14,10 @@ use anyhow::{Context, Result, anyhow, ensure};
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, Compiler};
-use answer::Answer;
-use case::{Case, Party};
+use outcome::Outcome;
+use case::{Case, Program};
 
-const LEAST: usize = 60;
+const MIN_CASES: usize = 60;
 
 /// Helm 3 and 4, `rmq`, and the chart that prints its merged values.
 struct Programs {
@@ -30,64 +30,64 @@ struct Programs {
 pub fn run() -> Result<()> {
     let programs = Programs::build()?;
     let cases = case::read()?;
-    let folder = build::target().join("helm-values");
-    if folder.is_dir() {
-        std::fs::remove_dir_all(&folder)?;
+    let dir = build::target().join("helm-values");
+    if dir.is_dir() {
+        std::fs::remove_dir_all(&dir)?;
     }
-    let wrong = judge_all(&programs, &cases, &folder)?;
-    for line in &wrong {
+    let failures = check_all(&programs, &cases, &dir)?;
+    for line in &failures {
         eprintln!("    {line}");
     }
     let planted = cases.iter().filter(|case| case.planted).count();
     let deviating = cases.iter().filter(|case| case.rmq.is_some()).count();
     let count = cases.len() - planted;
-    println!("    {count} cases, in {deviating} of them rmq differs on purpose; {planted} planted faults");
-    ensure!(count >= LEAST && planted > 0, "the table promises {LEAST} cases and planted faults");
-    ensure!(wrong.is_empty(), "{} answers are not those of the table", wrong.len());
+    println!("    {count} cases, in {deviating} of them rmq differs on purpose; {planted} injected faults");
+    ensure!(count >= MIN_CASES && planted > 0, "expected at least {MIN_CASES} cases and an injected fault");
+    ensure!(failures.is_empty(), "{} results differ from cases.yaml", failures.len());
     Ok(())
 }
 
 /// Checks the cases in parallel, and returns the failures.
-fn judge_all(programs: &Programs, cases: &[Case], folder: &Path) -> Result<Vec<String>> {
+fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<String>> {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let judged = |(number, case): (usize, &Case)| {
-        let home = folder.join(format!("{:03}", number + 1));
-        let lines = judge(programs, case, &home).with_context(|| case.name.clone())?;
+    let check_numbered = |(number, case): (usize, &Case)| {
+        let home = dir.join(format!("{:03}", number + 1));
+        let lines = check_case(programs, case, &home).with_context(|| case.name.clone())?;
         Ok(lines.iter().map(|line| format!("{} ({}): {line}", case.name, home.display())).collect())
     };
-    let share = |first: usize| -> Result<Vec<Vec<String>>> {
-        cases.iter().enumerate().skip(first).step_by(cores).map(judged).collect()
+    let check_shard = |first: usize| -> Result<Vec<Vec<String>>> {
+        cases.iter().enumerate().skip(first).step_by(cores).map(check_numbered).collect()
     };
-    let shares: Vec<_> = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|first| scope.spawn(move || share(first))).collect();
-        threads.into_iter().map(|thread| thread.join().map_err(|_| anyhow!("a judge panicked"))).collect()
+    let shards: Vec<_> = std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..cores).map(|first| scope.spawn(move || check_shard(first))).collect();
+        threads.into_iter().map(|thread| thread.join().map_err(|_| anyhow!("a worker thread panicked"))).collect()
     });
-    let lines: Vec<Vec<Vec<String>>> = shares.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
+    let lines: Vec<Vec<Vec<String>>> = shards.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
     Ok(lines.concat().concat())
 }
 
 /// Returns the failures of a case. For an injected fault, a failure is a program whose result does not reveal it.
-fn judge(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<String>> {
+fn check_case(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<String>> {
     std::fs::create_dir_all(home)?;
     for (name, text) in &case.files {
         std::fs::write(home.join(name), text).with_context(|| format!("cannot write {name}"))?;
     }
-    let mut wrong = Vec::new();
-    for party in Party::ALL {
-        let answer = programs.ask(party, case, home).with_context(|| party.name())?;
-        let difference = case.expected(party)?.difference(&answer);
-        wrong.extend(match (difference, case.planted) {
-            (None, true) => Some(format!("the fault is not seen in what {} answers: {answer}", party.name())),
-            (Some(difference), false) => Some(format!("{}: {difference}", party.name())),
+    let mut failures = Vec::new();
+    for program in Program::ALL {
+        let outcome = programs.run_case(program, case, home).with_context(|| program.name())?;
+        let difference = case.expected(program)?.difference(&outcome);
+        failures.extend(match (difference, case.planted) {
+            (None, true) => Some(format!("the injected fault is not detected in the result of {}: {outcome}", program.name())),
+            (Some(difference), false) => Some(format!("{}: {difference}", program.name())),
             _ => None,
         });
     }
-    Ok(wrong)
+    Ok(failures)
 }
 
 impl Programs {
     fn build() -> Result<Self> {
-        let helm = |module| go::installed("helm", module, Compiler::Quick);
+        let helm = |module| go::ensure_installed("helm", module, Compiler::Unoptimised);
         Ok(Self {
             helm: [helm(go::HELM[0])?, helm(go::HELM[1])?],
             rmq: build::native("rmq", Profile::Dev)?,
@@ -95,14 +95,14 @@ impl Programs {
         })
     }
 
-    fn ask(&self, party: Party, case: &Case, home: &Path) -> Result<Answer> {
-        match party {
-            Party::Helm3 => answer::of_helm(&self.helm(0, case, home)?),
-            Party::Helm4 => answer::of_helm(&self.helm(1, case, home)?),
-            Party::Rmq => {
+    fn run_case(&self, program: Program, case: &Case, home: &Path) -> Result<Outcome> {
+        match program {
+            Program::Helm3 => outcome::from_helm(&self.helm(0, case, home)?),
+            Program::Helm4 => outcome::from_helm(&self.helm(1, case, home)?),
+            Program::Rmq => {
                 let mut rmq = Command::new(&self.rmq);
                 rmq.args(["render", "--show-values", "--message-format", "json"]);
-                answer::of_rmq(&finished(rmq.args(&case.args), case, home)?)
+                outcome::from_rmq(&run_in_dir(rmq.args(&case.args), case, home)?)
             }
         }
     }
@@ -110,12 +110,12 @@ impl Programs {
     fn helm(&self, index: usize, case: &Case, home: &Path) -> Result<Output> {
         let mut helm = Command::new(&self.helm[index]);
         helm.args(["template", "merged"]).arg(&self.chart).args(&case.args);
-        finished(&mut helm, case, home)
+        run_in_dir(&mut helm, case, home)
     }
 }
 
 /// Runs a command in the case's directory, isolated from the user's settings.
-fn finished(command: &mut Command, case: &Case, home: &Path) -> Result<Output> {
+fn run_in_dir(command: &mut Command, case: &Case, home: &Path) -> Result<Output> {
     let stdin = home.join(".stdin");
     std::fs::write(&stdin, &case.stdin)?;
     command.env_clear().env("HOME", home.join(".home")).current_dir(home);

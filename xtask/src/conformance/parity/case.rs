@@ -50,7 +50,7 @@ pub struct Case {
 
 impl Case {
     /// Returns a case that renders one values file without flags.
-    pub fn of_text(id: String, text: String) -> Self {
+    pub fn from_values(id: String, text: String) -> Self {
         let files = vec![File { name: "values.yaml".into(), text }];
         let (set, set_string, set_json) = (Vec::new(), Vec::new(), Vec::new());
         Self {
@@ -68,9 +68,9 @@ impl Case {
     }
 
     /// Returns a case that runs `rmq` with these arguments and the manifests on stdin.
-    pub fn of_stream(id: String, text: String, words: &'static [&'static str]) -> Self {
+    pub fn from_manifests(id: String, text: String, words: &'static [&'static str]) -> Self {
         let files = vec![File { name: STDIN.into(), text }];
-        Self { files, post_render: words, ..Self::of_text(id, String::new()) }
+        Self { files, post_render: words, ..Self::from_values(id, String::new()) }
     }
 
     /// Returns the arguments of the command line.
@@ -106,10 +106,10 @@ impl Case {
     }
 
     /// Writes the case's files to a directory. The file for stdin is always created, even if empty.
-    pub fn write(&self, folder: &Path) -> std::io::Result<()> {
-        std::fs::create_dir_all(folder)?;
-        std::fs::write(folder.join(STDIN), "")?;
-        self.files.iter().try_for_each(|file| std::fs::write(folder.join(&file.name), &file.text))
+    pub fn write(&self, dir: &Path) -> std::io::Result<()> {
+        std::fs::create_dir_all(dir)?;
+        std::fs::write(dir.join(STDIN), "")?;
+        self.files.iter().try_for_each(|file| std::fs::write(dir.join(&file.name), &file.text))
     }
 }
 
@@ -118,8 +118,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_command_line_and_the_request_say_the_same() {
-        let mut case = Case::of_text("a".into(), "mode: dledger\n".into());
+    fn arguments_and_request_are_equivalent() {
+        let mut case = Case::from_values("a".into(), "mode: dledger\n".into());
         case.files.push(File { name: STDIN.into(), text: "{}".into() });
         case.set.push("a=b".into());
         case.name = Some("mq".into());

@@ -28,52 +28,52 @@ impl Output {
 pub type Outputs = BTreeMap<String, Output>;
 
 /// Reads `ID.stdout`, `ID.stderr` and `ID.code` for each case from a directory.
-pub fn read(folder: &Path, cases: &[Case]) -> Result<Outputs> {
-    cases.iter().map(|case| Ok((case.id.clone(), read_one(folder, &case.id)?))).collect()
+pub fn read(dir: &Path, cases: &[Case]) -> Result<Outputs> {
+    cases.iter().map(|case| Ok((case.id.clone(), read_one(dir, &case.id)?))).collect()
 }
 
-fn read_one(folder: &Path, id: &str) -> Result<Output> {
+fn read_one(dir: &Path, id: &str) -> Result<Output> {
     let file = |kind: &str| {
-        let path = folder.join(format!("{id}.{kind}"));
+        let path = dir.join(format!("{id}.{kind}"));
         std::fs::read(&path).with_context(|| format!("no output at {}", path.display()))
     };
     Ok(Output { stdout: file("stdout")?, stderr: file("stderr")?, code: file("code")? })
 }
 
 /// Returns one line per difference. A case that is missing on either side counts as a difference.
-pub fn differences(want: &Outputs, got: &Outputs) -> Vec<String> {
-    let lacking = got.keys().filter(|id| !want.contains_key(*id)).map(|id| format!("{id}: unknown case"));
-    let different = want.iter().flat_map(|(id, want)| match got.get(id) {
+pub fn differences(expected: &Outputs, actual: &Outputs) -> Vec<String> {
+    let unknown = actual.keys().filter(|id| !expected.contains_key(*id)).map(|id| format!("{id}: unknown case"));
+    let different = expected.iter().flat_map(|(id, expected)| match actual.get(id) {
         None => vec![format!("{id}: no output")],
-        Some(got) => differences_of(id, want, got),
+        Some(actual) => differences_of(id, expected, actual),
     });
-    different.chain(lacking).collect()
+    different.chain(unknown).collect()
 }
 
-fn differences_of(id: &str, want: &Output, got: &Output) -> Vec<String> {
+fn differences_of(id: &str, expected: &Output, actual: &Output) -> Vec<String> {
     let parts = [
-        ("stdout", &want.stdout, &got.stdout),
-        ("stderr", &want.stderr, &got.stderr),
-        ("exit code", &want.code, &got.code),
+        ("stdout", &expected.stdout, &actual.stdout),
+        ("stderr", &expected.stderr, &actual.stderr),
+        ("exit code", &expected.code, &actual.code),
     ];
-    let different = parts.into_iter().filter(|(_, want, got)| want != got);
-    different.map(|(part, want, got)| format!("{id}: {part} differs: {}", place(want, got))).collect()
+    let different = parts.into_iter().filter(|(_, expected, actual)| expected != actual);
+    different.map(|(part, expected, actual)| format!("{id}: {part} differs: {}", first_difference(expected, actual))).collect()
 }
 
-fn place(want: &[u8], got: &[u8]) -> String {
-    let equal = want.iter().zip(got).take_while(|(want, got)| want == got).count();
-    let shown = |bytes: &[u8]| String::from_utf8_lossy(&bytes[equal..bytes.len().min(equal + 60)]).into_owned();
-    format!("byte {equal}, wanted {:?}, got {:?}", shown(want), shown(got))
+fn first_difference(expected: &[u8], actual: &[u8]) -> String {
+    let equal = expected.iter().zip(actual).take_while(|(expected, actual)| expected == actual).count();
+    let excerpt = |bytes: &[u8]| String::from_utf8_lossy(&bytes[equal..bytes.len().min(equal + 60)]).into_owned();
+    format!("byte {equal}, wanted {:?}, got {:?}", excerpt(expected), excerpt(actual))
 }
 
 /// Tests the comparison: alters stdout, stderr and the exit code in turn, and expects exactly one difference each time.
-pub fn prove_that_differences_are_seen(outputs: &Outputs) -> Result<()> {
+pub fn check_comparison(outputs: &Outputs) -> Result<()> {
     let (id, output) = outputs.iter().max_by_key(|(_, output)| output.stdout.len()).context("there are no outputs")?;
     for part in 0..3 {
-        let mut planted = output.clone();
-        alter(planted.parts_mut()[part]);
-        let seen = differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), planted)]).collect());
-        anyhow::ensure!(seen.len() == 1, "a planted difference in {id} was seen {} times: {seen:?}", seen.len());
+        let mut altered = output.clone();
+        alter(altered.parts_mut()[part]);
+        let seen = differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
+        anyhow::ensure!(seen.len() == 1, "an injected difference in {id} was detected {} times: {seen:?}", seen.len());
     }
     Ok(())
 }
@@ -97,20 +97,20 @@ mod tests {
     }
 
     #[test]
-    fn every_difference_is_named_with_its_place() {
-        let want = outputs(&[("a", "same"), ("b", "kind: Job"), ("c", "")]);
-        let got = outputs(&[("a", "same"), ("b", "kind: Pod"), ("d", "")]);
+    fn differences_include_their_offset() {
+        let expected = outputs(&[("a", "same"), ("b", "kind: Job"), ("c", "")]);
+        let actual = outputs(&[("a", "same"), ("b", "kind: Pod"), ("d", "")]);
         assert_eq!(
-            differences(&want, &got),
+            differences(&expected, &actual),
             ["b: stdout differs: byte 6, wanted \"Job\", got \"Pod\"", "c: no output", "d: unknown case",]
         );
-        assert!(differences(&want, &want).is_empty());
+        assert!(differences(&expected, &expected).is_empty());
     }
 
     #[test]
-    fn planted_differences_are_seen() {
-        prove_that_differences_are_seen(&outputs(&[("a", "text"), ("b", "")])).unwrap();
-        prove_that_differences_are_seen(&outputs(&[("empty", "")])).unwrap();
-        assert!(prove_that_differences_are_seen(&Outputs::new()).is_err());
+    fn detects_injected_differences() {
+        check_comparison(&outputs(&[("a", "text"), ("b", "")])).unwrap();
+        check_comparison(&outputs(&[("empty", "")])).unwrap();
+        assert!(check_comparison(&Outputs::new()).is_err());
     }
 }

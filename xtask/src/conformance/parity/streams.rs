@@ -6,20 +6,20 @@ use super::case::Case;
 use crate::process;
 
 /// The suffix of the case id and the arguments, for each way in which an input is processed.
-const WAYS: [(&str, &[&str]); 2] =
+const VARIANTS: [(&str, &[&str]); 2] =
     [("plain", &["post-render"]), ("hardened", &["post-render", "--harden", "-n", "prod"])];
 
 /// Inputs are named `NAME.yaml`. Files with two extensions are golden outputs, and are skipped.
 pub fn cases() -> Result<Vec<Case>> {
-    let folder = process::project_root().join("tests/data/streams");
+    let dir = process::project_root().join("tests/data/streams");
     let mut cases = Vec::new();
-    for entry in std::fs::read_dir(&folder)? {
+    for entry in std::fs::read_dir(&dir)? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let Some(name) = name.strip_suffix(".yaml").filter(|name| !name.contains('.')) else { continue };
         let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        cases.extend(WAYS.map(|(way, words)| Case::of_stream(format!("{name}-{way}"), text.clone(), words)));
+        cases.extend(VARIANTS.map(|(variant, words)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), words)));
     }
-    ensure!(cases.len() >= WAYS.len(), "no stream in {}", folder.display());
+    ensure!(cases.len() >= VARIANTS.len(), "no manifests in {}", dir.display());
     Ok(cases)
 }

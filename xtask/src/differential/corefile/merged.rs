@@ -24,10 +24,10 @@ const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy::Re
 const COUNT: usize = 2_000;
 
 /// Merges with every strategy, and compares the parsed Corefile before and after.
-pub(super) fn run(oracle: &Path, seeds: &[String], mutants: &[String]) -> Result<()> {
-    let cluster = cluster().context("the cluster of the mutants")?;
+pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<()> {
+    let cluster = cluster().context("the test cluster is invalid")?;
     let mut pairs = Vec::new();
-    for text in seeds.iter().chain(mutants).take(COUNT) {
+    for text in seeds.iter().chain(inputs).take(COUNT) {
         for strategy in STRATEGIES {
             let places = Places::whole(Sources::new().add("Corefile", text.as_str()));
             let merged = merge::merge(&cluster, text, &places, Job::Put(strategy), None).value;
@@ -38,18 +38,18 @@ pub(super) fn run(oracle: &Path, seeds: &[String], mutants: &[String]) -> Result
     let after: Vec<&str> = pairs.iter().map(|(_, after, _)| after.as_str()).collect();
     let answers =
         go_oracle::read_corefiles(oracle, &before)?.into_iter().zip(go_oracle::read_corefiles(oracle, &after)?);
-    let mut wrong = 0;
+    let mut failures = 0;
     for ((text, merged, strategy), (before, after)) in pairs.iter().zip(answers) {
-        if before.as_str() != Some(UNSEEN) && !holds(&before, &after, *strategy) {
-            if wrong < 3 {
+        if before.as_str() != Some(UNSEEN) && !is_as_planned(&before, &after, *strategy) {
+            if failures < 3 {
                 eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {after}");
             }
-            wrong += 1;
+            failures += 1;
         }
     }
-    println!("    {} merged: {wrong} wrong", pairs.len());
-    ensure!(wrong == 0, "{wrong} merged Corefiles are not read as planned");
-    ensure!(pairs.len() * 5 > COUNT, "{} merged are too few", pairs.len());
+    println!("    {} merged: {failures} wrong", pairs.len());
+    ensure!(failures == 0, "{failures} merged Corefiles are not parsed as planned");
+    ensure!(pairs.len() * 5 > COUNT, "only {} merges succeeded", pairs.len());
     Ok(())
 }
 
@@ -60,28 +60,28 @@ fn cluster() -> Option<Access> {
 }
 
 /// Returns whether the merge added the expected tokens to the right directive or block, and changed nothing else.
-fn holds(before: &Value, after: &Value, strategy: Strategy) -> bool {
+fn is_as_planned(before: &Value, after: &Value, strategy: Strategy) -> bool {
     let (Some(before), Some(after)) = (before.as_array(), after.as_array()) else { return false };
     if strategy == Strategy::Zone {
-        let is_own =
+        let is_cluster_zone =
             |block: &&Value| block["keys"][0].as_str().is_some_and(|key| key.starts_with("dns://mq.example.:"));
-        let own: Vec<&Value> = after.iter().filter(is_own).collect();
-        let rest = after.iter().filter(|block| !own.contains(block));
-        return own.len() == 1 && before.iter().map(words).eq(rest.map(words));
+        let zones: Vec<&Value> = after.iter().filter(is_cluster_zone).collect();
+        let rest = after.iter().filter(|block| !zones.contains(block));
+        return zones.len() == 1 && before.iter().map(block_tokens).eq(rest.map(block_tokens));
     }
-    let changed = before.iter().zip(after).filter(|(before, after)| words(before) != words(after));
+    let changed = before.iter().zip(after).filter(|(before, after)| block_tokens(before) != block_tokens(after));
     let changed: Vec<(&Value, &Value)> = changed.collect();
-    let [(one, other)] = changed.as_slice() else { return false };
+    let [(old_block, other)] = changed.as_slice() else { return false };
     let name = strategy.word();
-    let (mut one, mut other) = (words(one), words(other));
-    let was = one.remove(name).unwrap_or_default();
-    let Some(is) = other.remove(name) else { return false };
-    let new = count(&is) - count(&was);
-    before.len() == after.len() && one == other && is_within(&was, &is) && new == added(strategy, count(&was))
+    let (mut old_block, mut other) = (block_tokens(old_block), block_tokens(other));
+    let old_tokens = old_block.remove(name).unwrap_or_default();
+    let Some(new_tokens) = other.remove(name) else { return false };
+    let new = count(&new_tokens) - count(&old_tokens);
+    before.len() == after.len() && old_block == other && is_subsequence(&old_tokens, &new_tokens) && new == added_tokens(strategy, count(&old_tokens))
 }
 
 /// Returns the number of tokens that a merge adds for six host names, including a new `hosts` block if there was none.
-fn added(strategy: Strategy, before: usize) -> usize {
+fn added_tokens(strategy: Strategy, before: usize) -> usize {
     match strategy {
         Strategy::Rewrite => 6 * 7,
         _ if before == 0 => 6 * 2 + "hosts { ttl 60 fallthrough }".split(' ').count(),
@@ -89,23 +89,23 @@ fn added(strategy: Strategy, before: usize) -> usize {
     }
 }
 
-fn count(words: &Value) -> usize {
-    words.as_array().map_or(0, Vec::len)
+fn count(tokens: &Value) -> usize {
+    tokens.as_array().map_or(0, Vec::len)
 }
 
 /// Returns whether `tokens` is a subsequence of `others`.
-fn is_within(words: &Value, others: &Value) -> bool {
+fn is_subsequence(tokens: &Value, others: &Value) -> bool {
     let mut others = others.as_array().into_iter().flatten();
-    words.as_array().into_iter().flatten().all(|word| others.any(|other| other == word))
+    tokens.as_array().into_iter().flatten().all(|token| others.any(|other| other == token))
 }
 
 /// Returns the keys and directives of a server block, without line numbers.
-fn words(block: &Value) -> Map<String, Value> {
+fn block_tokens(block: &Value) -> Map<String, Value> {
     let mut all = Map::new();
     all.insert("keys".to_owned(), block["keys"].clone());
     for (name, tokens) in block["directives"].as_object().into_iter().flatten() {
-        let words = tokens.as_array().into_iter().flatten().map(|token| token[1].clone()).collect();
-        all.insert(name.clone(), words);
+        let texts = tokens.as_array().into_iter().flatten().map(|token| token[1].clone()).collect();
+        all.insert(name.clone(), texts);
     }
     all
 }

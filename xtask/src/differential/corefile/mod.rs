@@ -15,7 +15,7 @@ const SEED: u64 = 6;
 const COUNT: usize = 10_000;
 
 /// Fragments to insert, chosen to exercise the parser's edge cases.
-const JUNK: [&str; 40] = [
+const FRAGMENTS: [&str; 40] = [
     "{",
     "}",
     " { ",
@@ -64,70 +64,70 @@ pub fn run() -> Result<()> {
     let cases = casebook::read(&process::project_root().join("tests/corefile/cases.txt"))?;
     let seeds: Vec<String> = cases.into_iter().map(|case| case.text).collect();
     let mut random = Random::new(SEED);
-    let texts: Vec<String> = (0..COUNT).map(|_| mutant(&seeds, &mut random)).collect();
+    let texts: Vec<String> = (0..COUNT).map(|_| mutated_input(&seeds, &mut random)).collect();
     let borrowed: Vec<&str> = texts.iter().map(String::as_str).collect();
-    let (mut refused, mut unseen, mut wrong) = (0, 0, Vec::new());
+    let (mut rejected, mut undecided, mut failures) = (0, 0, Vec::new());
     for (text, theirs) in texts.iter().zip(go_oracle::read_corefiles(&oracle, &borrowed)?) {
         let ours = answer::answer(text);
-        refused += usize::from(theirs.as_str() == Some(REFUSED));
-        unseen += usize::from(theirs.as_str() == Some(UNSEEN));
+        rejected += usize::from(theirs.as_str() == Some(REFUSED));
+        undecided += usize::from(theirs.as_str() == Some(UNSEEN));
         if !answer::is_same(text, &ours, &theirs) {
-            wrong.push((text, ours, theirs));
+            failures.push((text, ours, theirs));
         }
     }
-    println!("    {COUNT} mutants: {refused} refused by both, {unseen} depend on files, {} wrong", wrong.len());
-    for (text, ours, theirs) in wrong.iter().take(5) {
+    println!("    {COUNT} mutated inputs: {rejected} rejected by both, {undecided} depend on files, {} wrong", failures.len());
+    for (text, ours, theirs) in failures.iter().take(5) {
         eprintln!("    {text:?}\n      ours   {ours}\n      theirs {theirs}");
     }
-    ensure!(wrong.is_empty(), "{} Corefiles are read otherwise than by CoreDNS", wrong.len());
-    ensure!(unseen * 20 < COUNT, "{unseen} mutants say nothing: they depend on files");
-    ensure!(refused * 10 > COUNT && refused * 10 < COUNT * 9, "{refused} mutants are refused: not a mixture");
+    ensure!(failures.is_empty(), "{} Corefiles are parsed differently by CoreDNS", failures.len());
+    ensure!(undecided * 20 < COUNT, "{undecided} inputs are inconclusive, because they import files");
+    ensure!(rejected * 10 > COUNT && rejected * 10 < COUNT * 9, "{rejected} inputs are rejected; expected between 10 % and 90 %");
     merged::run(&oracle, &seeds, &texts)
 }
 
 /// Takes a seed, or splices two seeds together, and applies up to four mutations.
-fn mutant(seeds: &[String], random: &mut Random) -> String {
-    let seed = |random: &mut Random| random.one(seeds).cloned().unwrap_or_default();
+fn mutated_input(seeds: &[String], random: &mut Random) -> String {
+    let seed = |random: &mut Random| random.choose(seeds).cloned().unwrap_or_default();
     let mut text = seed(random);
     if random.below(4) == 0 {
         let other = seed(random);
-        let (head, tail) = (place(&text, random), place(&other, random));
+        let (head, tail) = (random_offset(&text, random), random_offset(&other, random));
         text = text.get(..head).unwrap_or_default().to_owned() + other.get(tail..).unwrap_or_default();
     }
     for _ in 0..=random.below(4) {
-        text = fault(&text, random);
+        text = mutate(&text, random);
     }
     text
 }
 
 /// Returns a random character boundary.
-fn place(text: &str, random: &mut Random) -> usize {
-    let places: Vec<usize> = text.char_indices().map(|(place, _)| place).chain([text.len()]).collect();
-    random.one(&places).copied().unwrap_or_default()
+fn random_offset(text: &str, random: &mut Random) -> usize {
+    let offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
+    random.choose(&offsets).copied().unwrap_or_default()
 }
 
-fn fault(text: &str, random: &mut Random) -> String {
-    let one = place(text, random);
-    let junk = random.one(&JUNK).copied().unwrap_or_default();
+fn mutate(text: &str, random: &mut Random) -> String {
+    let start = random_offset(text, random);
+    let fragment = random.choose(&FRAGMENTS).copied().unwrap_or_default();
     let mut text = text.to_owned();
     match random.below(10) {
         0 => return text.replace('\n', "\r\n"),
-        1 => text.truncate(one),
+        1 => text.truncate(start),
         2 => {
-            let gone: usize = text.chars().skip(random.below(text.len())).take(2).map(char::len_utf8).sum();
-            if text.is_char_boundary(one + gone) {
-                text.replace_range(one..one + gone, "");
+            let removed: usize = text.chars().skip(random.below(text.len())).take(2).map(char::len_utf8).sum();
+            if text.is_char_boundary(start + removed) {
+                text.replace_range(start..start + removed, "");
             }
         }
-        3 | 4 => return with_other_lines(&text, random),
-        5 => return words_moved(&text, random),
-        _ => text.insert_str(one, junk),
+        3 | 4 => return mutate_lines(&text, random),
+        5 => return mutate_whitespace(&text, random),
+        _ => text.insert_str(start, fragment),
     }
     text
 }
 
 /// Removes a random line, or duplicates it at a random position.
-fn with_other_lines(text: &str, random: &mut Random) -> String {
+fn mutate_lines(text: &str, random: &mut Random) -> String {
     let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
     let (from, to) = (random.below(lines.len()), random.below(lines.len()));
     let Some(line) = lines.get(from).copied() else { return text.to_owned() };
@@ -140,11 +140,11 @@ fn with_other_lines(text: &str, random: &mut Random) -> String {
 }
 
 /// Replaces a random space with a newline, or the reverse.
-fn words_moved(text: &str, random: &mut Random) -> String {
+fn mutate_whitespace(text: &str, random: &mut Random) -> String {
     let (from, to) = if random.below(2) == 0 { (' ', '\n') } else { ('\n', ' ') };
-    let places: Vec<usize> = text.match_indices(from).map(|(place, _)| place).collect();
-    let Some(place) = random.one(&places).copied() else { return text.to_owned() };
+    let offsets: Vec<usize> = text.match_indices(from).map(|(offset, _)| offset).collect();
+    let Some(offset) = random.choose(&offsets).copied() else { return text.to_owned() };
     let mut text = text.to_owned();
-    text.replace_range(place..=place, &to.to_string());
+    text.replace_range(offset..=offset, &to.to_string());
     text
 }

@@ -38,8 +38,8 @@ pub fn build() -> Result<PathBuf> {
         go::version()?,
     ];
     let recipe: Vec<&str> = recipe.iter().map(String::as_str).chain([go::UNOPTIMISED]).collect();
-    cache::keyed("kubernetes", &recipe, |folder| {
-        process::step(&format!("go build Kubernetes {KUBERNETES}"), || compile(&sources, folder))
+    cache::keyed("kubernetes", &recipe, |dir| {
+        process::step(&format!("go build Kubernetes {KUBERNETES}"), || compile(&sources, dir))
     })
 }
 
@@ -57,12 +57,12 @@ fn requirements() -> [String; 3] {
     ]
 }
 
-fn compile(sources: &Path, folder: &Path) -> Result<()> {
+fn compile(sources: &Path, dir: &Path) -> Result<()> {
     let mut go = go::reproducible("build");
-    go.args([go::UNOPTIMISED, "-ldflags", &link_flags(), "-o"]).arg(folder.join("kubernetes")).arg(".");
+    go.args([go::UNOPTIMISED, "-ldflags", &link_flags(), "-o"]).arg(dir.join("kubernetes")).arg(".");
     process::run_long("go build", go.current_dir(sources))?;
     for program in PROGRAMS {
-        std::os::unix::fs::symlink("kubernetes", folder.join(program))?;
+        std::os::unix::fs::symlink("kubernetes", dir.join(program))?;
     }
     Ok(())
 }

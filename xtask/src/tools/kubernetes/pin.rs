@@ -54,8 +54,8 @@ fn go_mod(published: &str) -> Result<String> {
 
 /// Returns the module that a `replace` line redirects to the `staging` directory.
 fn library(line: &str) -> Option<&str> {
-    let (module, folder) = line.trim().trim_start_matches("replace ").split_once(" => ")?;
-    folder.starts_with("./staging/").then_some(module)
+    let (module, dir) = line.trim().trim_start_matches("replace ").split_once(" => ")?;
+    dir.starts_with("./staging/").then_some(module)
 }
 
 #[cfg(test)]

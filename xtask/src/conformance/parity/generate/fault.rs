@@ -77,7 +77,7 @@ impl Fault {
     /// Applies this fault to a valid case, and writes `values` as the case's first file.
     pub fn apply(&self, mut case: Case, mut values: Value) -> Case {
         if let Self::Value(path, value) = self {
-            put(&mut values, path, value.clone());
+            set_field(&mut values, path, value.clone());
             case.set.clear();
             case.files.truncate(1);
         }
@@ -93,15 +93,15 @@ impl Fault {
 }
 
 /// Sets the field at a path such as `/a/b`. Intermediate values that are not mappings are replaced by mappings.
-fn put(values: &mut Value, path: &str, value: Value) {
-    let mut place = values;
+fn set_field(values: &mut Value, path: &str, value: Value) {
+    let mut target = values;
     for key in path.split('/').skip(1) {
-        if !place.is_object() {
-            *place = json!({});
+        if !target.is_object() {
+            *target = json!({});
         }
-        place = &mut place[key];
+        target = &mut target[key];
     }
-    *place = value;
+    *target = value;
 }
 
 #[cfg(test)]
@@ -109,16 +109,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mistakes_reach_their_place() {
-        for (fault, want) in [
+    fn faults_change_the_intended_field() {
+        for (fault, expected) in [
             (Fault::Value("/a/b", json!(2)), "a:\n  b: 2\n  c: 1\n"),
             (Fault::Value("/a/c/d", json!(2)), "a:\n  c:\n    d: 2\n"),
             (Fault::Value("/a", json!(2)), "a: 2\n"),
             (Fault::Line("x: ["), "a:\n  c: 1\nx: [\n"),
         ] {
-            let case = Case::of_text("a".into(), String::new());
-            let got = fault.apply(case, json!({"a": {"c": 1}}));
-            assert_eq!(got.files[0].text, want, "{fault:?}");
+            let case = Case::from_values("a".into(), String::new());
+            let actual = fault.apply(case, json!({"a": {"c": 1}}));
+            assert_eq!(actual.files[0].text, expected, "{fault:?}");
         }
     }
 }

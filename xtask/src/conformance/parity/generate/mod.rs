@@ -1,6 +1,6 @@
 //! Generates random cases. A given seed yields the same cases on every machine.
 
-mod call;
+mod invocation;
 mod fault;
 mod object;
 mod shape;
@@ -25,19 +25,19 @@ pub fn cases(seed: u64) -> Result<Vec<Case>> {
     let mut runner = runner(seed);
     let mut cases = Vec::new();
     for number in 0..RENDERING {
-        let (call, values) = draw(&mut runner, &(call::call(), sound()))?;
-        cases.push(call.of(&values, format!("renders-{number:03}")));
+        let (invocation, values) = sample(&mut runner, &(invocation::invocation(), valid_values()))?;
+        cases.push(invocation.into_case(&values, format!("renders-{number:03}")));
     }
     for number in 0..FAILING {
-        let (values, fault) = draw(&mut runner, &(sound(), fault::fault()))?;
-        let case = Case::of_text(format!("fails-{number:03}"), String::new());
+        let (values, fault) = sample(&mut runner, &(valid_values(), fault::fault()))?;
+        let case = Case::from_values(format!("fails-{number:03}"), String::new());
         cases.push(Case { expect: Expect::Fails, ..fault.apply(case, values) });
     }
     Ok(cases)
 }
 
 /// Generates values that render successfully.
-fn sound() -> impl Strategy<Value = Value> {
+fn valid_values() -> impl Strategy<Value = Value> {
     shape::shape().prop_flat_map(|shape| values::values(&shape))
 }
 
@@ -47,8 +47,8 @@ fn runner(seed: u64) -> TestRunner {
     TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &bytes))
 }
 
-fn draw<S: Strategy>(runner: &mut TestRunner, strategy: &S) -> Result<S::Value> {
-    let tree = strategy.new_tree(runner).map_err(|reason| anyhow!("cannot draw a case: {reason}"))?;
+fn sample<S: Strategy>(runner: &mut TestRunner, strategy: &S) -> Result<S::Value> {
+    let tree = strategy.new_tree(runner).map_err(|reason| anyhow!("cannot generate a case: {reason}"))?;
     Ok(tree.current())
 }
 
@@ -57,14 +57,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_seed_draws_the_same_cases_again() {
+    fn generation_is_deterministic() {
         let text = |seed| format!("{:?}", cases(seed).unwrap());
         assert_eq!(text(7), text(7));
         assert_ne!(text(7), text(8));
     }
 
     #[test]
-    fn the_cases_are_as_many_and_as_different_as_promised() {
+    fn generates_enough_distinct_cases() {
         let cases = cases(1).unwrap();
         let count = |expect| cases.iter().filter(|case| case.expect == expect).count();
         assert_eq!((count(Expect::Renders), count(Expect::Fails)), (200, 50));

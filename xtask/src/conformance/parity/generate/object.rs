@@ -5,7 +5,7 @@ use proptest::sample::select;
 use serde_json::{Map, Value};
 
 /// A strategy for one value.
-pub type Any = BoxedStrategy<Value>;
+pub type ValueStrategy = BoxedStrategy<Value>;
 
 /// A field's name, and a strategy that yields `None` to omit the field.
 pub type Field = (&'static str, BoxedStrategy<Option<Value>>);
@@ -21,7 +21,7 @@ pub fn always<T: Into<Value> + 'static>(name: &'static str, value: impl Strategy
 }
 
 /// Returns a mapping of these fields.
-pub fn object(fields: Vec<Field>) -> Any {
+pub fn object(fields: Vec<Field>) -> ValueStrategy {
     let (names, values): (Vec<_>, Vec<_>) = fields.into_iter().unzip();
     let zip = move |values: Vec<Option<Value>>| -> Value {
         let present = names.iter().zip(values).filter_map(|(name, value)| Some(((*name).to_owned(), value?)));
@@ -31,8 +31,8 @@ pub fn object(fields: Vec<Field>) -> Any {
 }
 
 /// Selects one of these strings.
-pub fn word(words: &[&'static str]) -> impl Strategy<Value = String> + use<> {
-    select(words.to_vec()).prop_map(str::to_owned)
+pub fn one_of(choices: &[&'static str]) -> impl Strategy<Value = String> + use<> {
+    select(choices.to_vec()).prop_map(str::to_owned)
 }
 
 /// Returns a DNS label of at most 20 characters.
@@ -41,7 +41,7 @@ pub fn label() -> impl Strategy<Value = String> {
 }
 
 /// Generates a mapping of up to three strings, with keys that match the regular expression `key`.
-pub fn texts(key: &'static str, text: impl Strategy<Value = String> + 'static) -> Any {
+pub fn string_map(key: &'static str, text: impl Strategy<Value = String> + 'static) -> ValueStrategy {
     let entries = proptest::collection::btree_map(key, text, 0..=3);
     entries.prop_map(|map| map.into_iter().map(|(key, text)| (key, Value::String(text))).collect::<Value>()).boxed()
 }

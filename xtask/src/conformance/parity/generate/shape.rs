@@ -14,7 +14,7 @@ pub struct Shape {
     pub replicas: u16,
     /// `namesrv.replicas`.
     pub namesrv: u16,
-    pub entry: Entry,
+    pub exposure: Exposure,
     /// `broker.persistence.type`.
     pub store: &'static str,
     /// The number of Kubernetes nodes in addition to the required ones.
@@ -27,7 +27,7 @@ pub struct Shape {
 
 /// How external clients reach the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Entry {
+pub enum Exposure {
     /// The cluster is not exposed.
     None,
     /// Through node ports.
@@ -46,7 +46,7 @@ pub enum Entry {
 impl Shape {
     /// Returns the length of `nodes`: enough for every replica and name server, or 0 if the values need no nodes.
     pub fn nodes(&self) -> u16 {
-        let is_needed = self.entry != Entry::None || self.store == "local";
+        let is_needed = self.exposure != Exposure::None || self.store == "local";
         if is_needed { self.replicas.max(self.namesrv) + self.spare_nodes } else { 0 }
     }
 }
@@ -57,13 +57,13 @@ pub fn shape() -> impl Strategy<Value = Shape> {
     let size = (1..=3u16, select(vec![1u16, 3, 5]), 1..=4u16);
     let store = select(vec!["claim", "claim", "local", "hostPath", "emptyDir"]);
     let memory = (256..=4096u32, 128..=2048u32);
-    (version, size, entry(), store, 0..=2u16, memory).prop_map(
-        |(version, (groups, replicas, namesrv), entry, store, spare_nodes, (heap, direct))| Shape {
+    (version, size, exposure(), store, 0..=2u16, memory).prop_map(
+        |(version, (groups, replicas, namesrv), exposure, store, spare_nodes, (heap, direct))| Shape {
             version,
             groups,
             replicas,
             namesrv,
-            entry,
+            exposure,
             store,
             spare_nodes,
             heap,
@@ -72,9 +72,9 @@ pub fn shape() -> impl Strategy<Value = Shape> {
     )
 }
 
-fn entry() -> impl Strategy<Value = Entry> {
+fn exposure() -> impl Strategy<Value = Exposure> {
     let advertise = select(vec!["", "address", "name"]);
     let node_port = (advertise, 30100..=31000u16, 4..=8u16, 0..=12u16)
-        .prop_map(|(advertise, base, step, slack)| Entry::NodePort { advertise, base, step, slack });
-    prop_oneof![Just(Entry::None), node_port]
+        .prop_map(|(advertise, base, step, slack)| Exposure::NodePort { advertise, base, step, slack });
+    prop_oneof![Just(Exposure::None), node_port]
 }

@@ -71,10 +71,10 @@ fn scalar(value: &Value) -> String {
 }
 
 fn is_plain(text: &str) -> bool {
-    let word = |c: char| c.is_ascii_alphanumeric() || "._/-".contains(c);
+    let one_of = |c: char| c.is_ascii_alphanumeric() || "._/-".contains(c);
     let reserved = ["true", "false", "null", "yes", "no", "on", "off", "y", "n", "nan", "inf"];
     text.starts_with(|c: char| c.is_ascii_alphabetic())
-        && text.chars().all(word)
+        && text.chars().all(one_of)
         && !reserved.contains(&text.to_ascii_lowercase().as_str())
 }
 
@@ -87,9 +87,9 @@ mod tests {
     #[test]
     fn every_style_holds_the_same_values() {
         let value = json!({"a": {"b": [1, "x", {"c": "yes"}], "d": {}}, "e 1": "04"});
-        let want = "a:\n  b:\n    - 1\n    - x\n    -\n      c: \"yes\"\n  d: {}\n\"e 1\": \"04\"\n";
-        assert_eq!(write(&value, Style::Block), want);
-        assert_eq!(write(&value, Style::Windows), format!("# 值 – values\n{want}").replace('\n', "\r\n"));
+        let expected = "a:\n  b:\n    - 1\n    - x\n    -\n      c: \"yes\"\n  d: {}\n\"e 1\": \"04\"\n";
+        assert_eq!(write(&value, Style::Block), expected);
+        assert_eq!(write(&value, Style::Windows), format!("# 值 – values\n{expected}").replace('\n', "\r\n"));
         assert_eq!(write(&value, Style::Flow).trim_end(), value.to_string());
     }
 }

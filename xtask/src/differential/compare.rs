@@ -10,18 +10,18 @@ use rmq::yaml::edit::{self, Change};
 use rmq::yaml::{Node, Step, Value as Tree};
 use serde_json::Value;
 
-use crate::tools::go_oracle::Reading;
+use crate::tools::go_oracle::ParsedYaml;
 
 const FILENAME: &str = "postrenderer.helm.sh/postrender-filename";
 
 /// The result of post-rendering one input.
-pub(super) struct Trial {
+pub(super) struct Attempt {
     /// The output, or the input if post-rendering failed.
     pub(super) after: String,
     /// Each document as `rmq` parsed it, with the objects that it should become. Stops at the first invalid document.
     planned: Vec<(Value, Vec<Value>)>,
     /// An inconsistency that is evident without the Kubernetes parser.
-    fault: Option<&'static str>,
+    inconsistency: Option<&'static str>,
     /// True if post-rendering produced diagnostics.
     is_reported: bool,
 }
@@ -37,42 +37,42 @@ pub(super) enum Verdict {
 }
 
 /// Post-renders an input with both the fast path and full parsing.
-pub(super) fn attempt(config: &Config, stream: &str) -> Trial {
+pub(super) fn attempt(config: &Config, stream: &str) -> Attempt {
     let mut sources = Sources::new();
     let source = sources.add("mutant.yaml", stream);
-    let done = pipeline::post_render(&sources, source, config, &RequestedRelease::default());
+    let result = pipeline::post_render(&sources, source, config, &RequestedRelease::default());
     let full = pipeline::post_render_in_full(&sources, source, config, &RequestedRelease::default());
-    let (after, full_after) = (text(stream, &done), text(stream, &full));
-    let edited = done.value.as_ref().map_or_else(|| stream.to_owned(), |done| edit::apply(stream, &done.edits));
+    let (after, full_after) = (text(stream, &result), text(stream, &full));
+    let edited = result.value.as_ref().map_or_else(|| stream.to_owned(), |result| edit::apply(stream, &result.edits));
     // Only full parsing rejects input that cannot be split. The fast path passes it on for Kubernetes to reject.
-    let fault = if after != full_after {
-        Some("the quick way differs from reading everything")
+    let inconsistency = if after != full_after {
+        Some("the fast path differs from full parsing")
     } else if edited != after {
-        Some("the edits of the report do not make the output")
+        Some("the reported edits do not produce the output")
     } else {
         None
     };
-    let is_reported = !done.diagnostics.is_empty() || !full.diagnostics.is_empty();
-    let planned = full.value.as_ref().map(|done| planned(source, stream, config, done)).unwrap_or_default();
-    Trial { after, planned, fault, is_reported }
+    let is_reported = !result.diagnostics.is_empty() || !full.diagnostics.is_empty();
+    let planned = full.value.as_ref().map(|result| planned(source, stream, config, result)).unwrap_or_default();
+    Attempt { after, planned, inconsistency, is_reported }
 }
 
-fn text(stream: &str, done: &Report<PostRendered>) -> String {
-    done.value.as_ref().map_or_else(|| stream.to_owned(), |done| done.texts(stream).collect())
+fn text(stream: &str, result: &Report<PostRendered>) -> String {
+    result.value.as_ref().map_or_else(|| stream.to_owned(), |result| result.texts(stream).collect())
 }
 
-fn planned(source: SourceId, stream: &str, config: &Config, done: &PostRendered) -> Vec<(Value, Vec<Value>)> {
+fn planned(source: SourceId, stream: &str, config: &Config, result: &PostRendered) -> Vec<(Value, Vec<Value>)> {
     let documents = documents::split(source, stream).unwrap_or_default();
     let read = |(number, document): (usize, &Document<'_>)| Some((number, document.read().ok()?));
     let nodes = documents.iter().enumerate().map_while(read).filter(|(_, node)| !matches!(node.value, Tree::Null));
-    nodes.map(|(number, node)| (json(&node), planned_of(number, &node, config, done))).collect()
+    nodes.map(|(number, node)| (json(&node), planned_objects(number, &node, config, result))).collect()
 }
 
 /// Returns the objects that Kubernetes should parse from the edited document.
-fn planned_of(number: usize, node: &Node, config: &Config, done: &PostRendered) -> Vec<Value> {
+fn planned_objects(number: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
     let wanted = post_render::wanted(config);
     let checksums = Checksums::default();
-    let context = Context { config, found: &done.found, checksums: &checksums, document: number, namespace: None };
+    let context = Context { config, found: &result.found, checksums: &checksums, document: number, namespace: None };
     let (mut after, mut new, mut appended) = (node.clone(), Vec::new(), Vec::new());
     for object in documents::objects(node) {
         let plan = post_render::plan(&wanted, &context, &object);
@@ -100,48 +100,48 @@ fn json(node: &Node) -> Value {
 }
 
 /// Compares the plan with what Kubernetes parses from the input and from the output.
-pub(super) fn verdict(stream: &str, trial: &Trial, before: &Reading, after: &Reading) -> Verdict {
-    if let Some(fault) = trial.fault {
-        return Verdict::Wrong(fault);
+pub(super) fn verdict(stream: &str, attempted: &Attempt, before: &ParsedYaml, after: &ParsedYaml) -> Verdict {
+    if let Some(inconsistency) = attempted.inconsistency {
+        return Verdict::Wrong(inconsistency);
     }
-    if trial.after == stream {
-        let is_missed = trial.planned.iter().any(|(before, after)| after.len() != 1 || !is_same(before, after.first()));
-        return if is_missed && !trial.is_reported {
-            Verdict::Wrong("a plan was not carried out")
+    if attempted.after == stream {
+        let is_missed = attempted.planned.iter().any(|(before, after)| after.len() != 1 || !is_same(before, after.first()));
+        return if is_missed && !attempted.is_reported {
+            Verdict::Wrong("a planned change was silently skipped")
         } else {
             Verdict::Untouched
         };
     }
-    if before.is_refused != after.is_refused {
-        return Verdict::Wrong("Kubernetes refuses one of both streams only");
+    if before.is_rejected != after.is_rejected {
+        return Verdict::Wrong("Kubernetes rejects only one of input and output");
     }
-    let pairs = before.documents.iter().zip(&trial.planned);
+    let pairs = before.documents.iter().zip(&attempted.planned);
     if pairs.clone().any(|(theirs, (ours, _))| !is_same(ours, Some(theirs))) {
-        return Verdict::Wrong("Kubernetes reads another original than we do");
+        return Verdict::Wrong("Kubernetes and rmq parse the input differently");
     }
     let wanted: Vec<&Value> = pairs.flat_map(|(_, (_, wanted))| wanted).collect();
     let compared = wanted.len().min(after.documents.len());
-    let is_whole = before.is_refused || compared == wanted.len();
+    let is_complete = before.is_rejected || compared == wanted.len();
     let is_as_planned = wanted.iter().zip(&after.documents).all(|(wanted, theirs)| is_same(wanted, Some(theirs)));
-    if is_whole && is_as_planned {
+    if is_complete && is_as_planned {
         Verdict::Edited
     } else {
-        Verdict::Wrong("Kubernetes reads something else than was planned")
+        Verdict::Wrong("the output, as Kubernetes parses it, differs from the plan")
     }
 }
 
 /// Compares values, ignoring number formatting and the file name annotation that Helm 4 requires on new objects.
-fn is_same(one: &Value, other: Option<&Value>) -> bool {
-    match (one, other) {
-        (Value::Number(one), Some(Value::Number(other))) => one == other || one.as_f64() == other.as_f64(),
-        (Value::Array(one), Some(Value::Array(other))) => {
-            one.len() == other.len() && one.iter().zip(other).all(|(one, other)| is_same(one, Some(other)))
+fn is_same(left: &Value, right: Option<&Value>) -> bool {
+    match (left, right) {
+        (Value::Number(left), Some(Value::Number(right))) => left == right || left.as_f64() == right.as_f64(),
+        (Value::Array(left), Some(Value::Array(right))) => {
+            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| is_same(left, Some(right)))
         }
-        (Value::Object(one), Some(Value::Object(other))) => {
+        (Value::Object(left), Some(Value::Object(right))) => {
             let is_counted = |name: &&String| name.as_str() != FILENAME;
-            one.keys().filter(is_counted).count() == other.keys().filter(is_counted).count()
-                && one.iter().filter(|(name, _)| is_counted(name)).all(|(name, value)| is_same(value, other.get(name)))
+            left.keys().filter(is_counted).count() == right.keys().filter(is_counted).count()
+                && left.iter().filter(|(name, _)| is_counted(name)).all(|(name, value)| is_same(value, right.get(name)))
         }
-        (one, other) => Some(one) == other,
+        (left, right) => Some(left) == right,
     }
 }

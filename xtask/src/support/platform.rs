@@ -10,7 +10,7 @@ use crate::process;
 
 /// An operating system and architecture for which programs are released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct System {
+pub struct Platform {
     /// The operating system as Go names it. Helm, krew and OCI images use the same names.
     pub os: &'static str,
     /// The architecture as Go names it.
@@ -22,24 +22,24 @@ pub struct System {
 }
 
 #[rustfmt::skip]
-const ALL: [System; 5] = [
-    System { os: "linux", arch: "amd64", target: "x86_64-unknown-linux-musl", builder: "linux" },
-    System { os: "linux", arch: "arm64", target: "aarch64-unknown-linux-musl", builder: "linux" },
-    System { os: "windows", arch: "amd64", target: "x86_64-pc-windows-gnu", builder: "linux" },
-    System { os: "darwin", arch: "amd64", target: "x86_64-apple-darwin", builder: "macos" },
-    System { os: "darwin", arch: "arm64", target: "aarch64-apple-darwin", builder: "macos" },
+const ALL: [Platform; 5] = [
+    Platform { os: "linux", arch: "amd64", target: "x86_64-unknown-linux-musl", builder: "linux" },
+    Platform { os: "linux", arch: "arm64", target: "aarch64-unknown-linux-musl", builder: "linux" },
+    Platform { os: "windows", arch: "amd64", target: "x86_64-pc-windows-gnu", builder: "linux" },
+    Platform { os: "darwin", arch: "amd64", target: "x86_64-apple-darwin", builder: "macos" },
+    Platform { os: "darwin", arch: "arm64", target: "aarch64-apple-darwin", builder: "macos" },
 ];
 
-impl System {
+impl Platform {
     /// Returns the platform of this machine.
-    pub fn here() -> Result<Self> {
-        let is_here = |system: &Self| system.machine() == format!("{ARCH}-{OS}");
-        ALL.into_iter().find(is_here).with_context(|| format!("nothing is shipped for {OS} on {ARCH}"))
+    pub fn host() -> Result<Self> {
+        let is_here = |platform: &Self| platform.machine() == format!("{ARCH}-{OS}");
+        ALL.into_iter().find(is_here).with_context(|| format!("there is no release platform for {OS} on {ARCH}"))
     }
 
     /// Returns the platforms that this machine can build for.
-    pub fn built_here() -> Vec<Self> {
-        ALL.into_iter().filter(|system| system.builder == OS).collect()
+    pub fn buildable() -> Vec<Self> {
+        ALL.into_iter().filter(|platform| platform.builder == OS).collect()
     }
 
     /// Returns `ARCH-OS` as Rust names them, such as `aarch64-macos`.
@@ -49,7 +49,7 @@ impl System {
     }
 
     /// Returns the file name suffix of executables.
-    pub fn ending(self) -> &'static str {
+    pub fn suffix(self) -> &'static str {
         if self.os == "windows" { ".exe" } else { "" }
     }
 

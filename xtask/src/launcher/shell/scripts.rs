@@ -1,9 +1,9 @@
 //! The bash scripts to compare. Each has an expected output, which shows that it exercises the intended behaviour.
 
 /// A script, and a substring of its output.
-pub type Call = (&'static str, &'static str);
+pub type Script = (&'static str, &'static str);
 
-pub const ALL: &[Call] = &[
+pub const ALL: &[Script] = &[
     (
         "mkdir -p k/l; printf 'brokerName=a\\nbrokerId=0\\nstorePathIndex=b\\n' > k/l/broker.conf; ln -s l k/linked; ln -s l/broker.conf k/b.conf; rmq lint k",
         "RMQ302",

@@ -11,7 +11,7 @@ use crate::conformance::parity::case::{Case, File, STDIN};
 
 /// The form of a `render` invocation, without the values themselves.
 #[derive(Clone, Debug)]
-pub struct Call {
+pub struct Invocation {
     delivery: Delivery,
     style: Style,
     set: Vec<&'static str>,
@@ -42,14 +42,14 @@ const SET_STRING: &[&str] = &["broker.annotations.number=123", "namesrv.podAnnot
 const SET_JSON: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#, r#"image={"pullPolicy":"Always"}"#];
 
 /// Generates a random invocation.
-pub fn call() -> impl Strategy<Value = Call> {
+pub fn invocation() -> impl Strategy<Value = Invocation> {
     let delivery = select(vec![Delivery::File, Delivery::File, Delivery::Stdin, Delivery::TwoFiles]);
     let text = (delivery, select(vec![Style::Block, Style::Block, Style::Windows, Style::Flow]));
-    let flags = (few(SET), few(SET_STRING), few(SET_JSON));
-    let release = (proptest::option::of(label()), proptest::option::of(label()));
+    let flags = (some_flags(SET), some_flags(SET_STRING), some_flags(SET_JSON));
+    let release = (proptest::option::into_case(label()), proptest::option::into_case(label()));
     let format = select(vec!["yaml", "yaml", "yaml", "json", "name"]);
     (text, flags, release, format).prop_map(
-        |((delivery, style), (set, set_string, set_json), (name, namespace), format)| Call {
+        |((delivery, style), (set, set_string, set_json), (name, namespace), format)| Invocation {
             delivery,
             style,
             set,
@@ -63,13 +63,13 @@ pub fn call() -> impl Strategy<Value = Call> {
 }
 
 /// Usually selects no flags, so that they do not mask the generated values.
-fn few(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
+fn some_flags(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![2 => vec(Just(""), 0), 1 => subsequence(flags.to_vec(), 0..=2)]
 }
 
-impl Call {
+impl Invocation {
     /// Returns the case that passes these values.
-    pub fn of(self, values: &Value, id: String) -> Case {
+    pub fn into_case(self, values: &Value, id: String) -> Case {
         let owned = |list: Vec<&str>| list.into_iter().map(str::to_owned).collect();
         Case {
             files: self.files(values),
@@ -79,7 +79,7 @@ impl Call {
             name: self.name,
             namespace: self.namespace,
             format: self.format,
-            ..Case::of_text(id, String::new())
+            ..Case::from_values(id, String::new())
         }
     }
 
@@ -89,8 +89,8 @@ impl Call {
             Delivery::File => vec![file("values.yaml", values)],
             Delivery::Stdin => vec![file(STDIN, values)],
             Delivery::TwoFiles => {
-                let (one, two) = split(values);
-                vec![file("values.yaml", &one), file("more.yaml", &two)]
+                let (first, second) = split(values);
+                vec![file("values.yaml", &first), file("more.yaml", &second)]
             }
         }
     }
@@ -98,10 +98,10 @@ impl Call {
 
 /// Distributes the top-level fields alternately over two mappings.
 fn split(values: &Value) -> (Value, Value) {
-    let (mut one, mut two) = (Map::new(), Map::new());
+    let (mut first, mut second) = (Map::new(), Map::new());
     for (number, (key, value)) in values.as_object().into_iter().flatten().enumerate() {
-        let half = if number % 2 == 0 { &mut one } else { &mut two };
+        let half = if number % 2 == 0 { &mut first } else { &mut second };
         half.insert(key.clone(), value.clone());
     }
-    (one.into(), two.into())
+    (first.into(), second.into())
 }

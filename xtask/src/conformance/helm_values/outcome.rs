@@ -14,83 +14,83 @@ use serde_json::{Map, Value};
 pub enum Expected {
     Values(Value),
     /// The program fails. If a code is given, it must be the only error code that `rmq` reports.
-    Refused(Option<String>),
+    Rejected(Option<String>),
 }
 
 /// The result that a program produced.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum Outcome {
     Values(Value),
     /// The program failed, with these error codes and this start of its stderr.
-    Refused {
+    Rejected {
         codes: Vec<String>,
-        words: String,
+        message: String,
     },
 }
 
-impl fmt::Display for Answer {
+impl fmt::Display for Outcome {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Values(values) => write!(out, "{values}"),
-            Self::Refused { words, .. } => write!(out, "refused: {words}"),
+            Self::Rejected { message, .. } => write!(out, "rejected: {message}"),
         }
     }
 }
 
 impl Expected {
     /// Removes nulls and empty mappings, which `rmq` does not distinguish from absent fields.
-    pub fn without_nothing(self) -> Self {
+    pub fn without_empty(self) -> Self {
         match self {
-            Self::Values(values) => Self::Values(without_nothing(values)),
-            refused @ Self::Refused(_) => refused,
+            Self::Values(values) => Self::Values(without_empty(values)),
+            rejected @ Self::Rejected(_) => rejected,
         }
     }
 
     /// Describes the mismatch, or returns `None` if the result is as expected.
-    pub fn difference(&self, answer: &Answer) -> Option<String> {
-        let is_same = match (self, answer) {
-            (Self::Values(want), Answer::Values(values)) => want == values,
-            (Self::Refused(None), Answer::Refused { .. }) => true,
-            (Self::Refused(Some(code)), Answer::Refused { codes, .. }) => *codes == [code.as_str()],
+    pub fn difference(&self, outcome: &Outcome) -> Option<String> {
+        let is_same = match (self, outcome) {
+            (Self::Values(expected), Outcome::Values(values)) => expected == values,
+            (Self::Rejected(None), Outcome::Rejected { .. }) => true,
+            (Self::Rejected(Some(code)), Outcome::Rejected { codes, .. }) => *codes == [code.as_str()],
             _ => false,
         };
-        let want = match self {
+        let expected = match self {
             Self::Values(values) => values.to_string(),
-            Self::Refused(None) => "refused".to_owned(),
-            Self::Refused(Some(code)) => format!("refused with {code}"),
+            Self::Rejected(None) => "rejected".to_owned(),
+            Self::Rejected(Some(code)) => format!("rejected with {code}"),
         };
-        (!is_same).then(|| format!("expected {want}, found {answer}"))
+        (!is_same).then(|| format!("expected {expected}, found {outcome}"))
     }
 }
 
 /// Parses the merged values that the test chart prints.
-pub fn of_helm(output: &Output) -> Result<Answer> {
+pub fn from_helm(output: &Output) -> Result<Outcome> {
     if !output.status.success() {
-        return Ok(refused(output, Vec::new()));
+        return Ok(rejected(output, Vec::new()));
     }
     let printed = String::from_utf8_lossy(&output.stdout);
     let merged = printed.lines().find_map(|line| line.strip_prefix("merged: "));
-    Ok(Answer::Values(serde_json::from_str(merged.with_context(|| format!("the chart printed {printed}"))?)?))
+    Ok(Outcome::Values(serde_json::from_str(merged.with_context(|| format!("the chart printed {printed}"))?)?))
 }
 
 /// Parses the output of `--show-values`, omitting defaults.
-pub fn of_rmq(output: &Output) -> Result<Answer> {
+pub fn from_rmq(output: &Output) -> Result<Outcome> {
     if !output.status.success() {
         ensure!(output.status.code() == Some(2) && output.stdout.is_empty(), "{output:?}");
-        return Ok(refused(output, codes(&output.stderr)));
+        return Ok(rejected(output, codes(&output.stderr)));
     }
     let shown = std::str::from_utf8(&output.stdout)?;
     let mut sources = Sources::new();
     let source = sources.add("shown", shown);
     let tree = parse(source, shown, Span::new(0, shown.len()), Duplicates::Refuse);
-    let tree = tree.map_err(|found| anyhow!("what is shown is no YAML: {found:?}"))?;
-    let given = given(&tree, shown)?.unwrap_or_else(|| Value::Object(Map::new()));
-    Ok(Answer::Values(without_nothing(given)))
+    let tree = tree.map_err(|errors| anyhow!("the output of --show-values is invalid YAML: {errors:?}"))?;
+    let explicit_values = explicit_values(&tree, shown)?.unwrap_or_else(|| Value::Object(Map::new()));
+    Ok(Outcome::Values(without_empty(explicit_values)))
 }
 
-fn refused(output: &Output, codes: Vec<String>) -> Answer {
-    let words = String::from_utf8_lossy(&output.stderr);
-    Answer::Refused { codes, words: words.lines().take(3).collect::<Vec<_>>().join(" / ") }
+fn rejected(output: &Output, codes: Vec<String>) -> Outcome {
+    let message = String::from_utf8_lossy(&output.stderr);
+    Outcome::Rejected { codes, message: message.lines().take(3).collect::<Vec<_>>().join(" / ") }
 }
 
 /// Returns the distinct codes of the error findings, or `usage` if there are none because the arguments were invalid.
@@ -103,23 +103,23 @@ fn codes(stderr: &[u8]) -> Vec<String> {
 }
 
 /// Returns the values that the user set: all except those on lines that end with `# default`.
-fn given(node: &Node, shown: &str) -> Result<Option<Value>> {
+fn explicit_values(node: &Node, shown: &str) -> Result<Option<Value>> {
     match &node.value {
         yaml::Value::Mapping(mapping) if !mapping.is_empty() => {
             let mut object = Map::new();
             for entry in mapping {
-                if let Some(value) = given(&entry.value, shown)? {
+                if let Some(value) = explicit_values(&entry.value, shown)? {
                     object.insert(entry.key.clone(), value);
                 }
             }
             Ok((!object.is_empty()).then_some(Value::Object(object)))
         }
         yaml::Value::Sequence(items) if !items.is_empty() => {
-            let items = items.iter().map(|item| Ok(given(item, shown)?.unwrap_or(Value::Object(Map::new()))));
+            let items = items.iter().map(|item| Ok(explicit_values(item, shown)?.unwrap_or(Value::Object(Map::new()))));
             items.collect::<Result<_>>().map(|items| Some(Value::Array(items)))
         }
         _ => {
-            let end = node.location.context("a value without a place")?.span.range().end;
+            let end = node.location.context("a value without a location")?.span.range().end;
             let rest = shown.get(end..).and_then(|rest| rest.lines().next()).unwrap_or_default();
             Ok(if rest.ends_with("  # default") { None } else { Some(serde_json::to_value(node)?) })
         }
@@ -127,18 +127,18 @@ fn given(node: &Node, shown: &str) -> Result<Option<Value>> {
 }
 
 /// Removes nulls and empty mappings from mappings. List items stay, because their index matters.
-fn without_nothing(value: Value) -> Value {
+fn without_empty(value: Value) -> Value {
     match value {
         Value::Object(object) => {
-            let kept = object.into_iter().map(|(key, value)| (key, without_nothing(value)));
-            Value::Object(kept.filter(|(_, value)| !is_nothing(value)).collect())
+            let kept = object.into_iter().map(|(key, value)| (key, without_empty(value)));
+            Value::Object(kept.filter(|(_, value)| !is_empty(value)).collect())
         }
-        Value::Array(items) => Value::Array(items.into_iter().map(without_nothing).collect()),
+        Value::Array(items) => Value::Array(items.into_iter().map(without_empty).collect()),
         other => other,
     }
 }
 
-fn is_nothing(value: &Value) -> bool {
+fn is_empty(value: &Value) -> bool {
     value.is_null() || value.as_object().is_some_and(Map::is_empty)
 }
 
@@ -147,33 +147,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_same_answer_is_the_same() {
-        let values = |text: &str| Answer::Values(serde_json::from_str(text).unwrap());
-        let refused = |codes: &[&str]| Answer::Refused {
+    fn only_equal_outcomes_match() {
+        let values = |text: &str| Outcome::Values(serde_json::from_str(text).unwrap());
+        let rejected = |codes: &[&str]| Outcome::Rejected {
             codes: codes.iter().map(|code| (*code).to_owned()).collect(),
-            words: String::new(),
+            message: String::new(),
         };
-        let want = Expected::Values(serde_json::json!({"a": [1, 2]}));
-        assert_eq!(want.difference(&values(r#"{"a": [1, 2]}"#)), None);
+        let expected = Expected::Values(serde_json::json!({"a": [1, 2]}));
+        assert_eq!(expected.difference(&values(r#"{"a": [1, 2]}"#)), None);
         for other in [r#"{"a": [2, 1]}"#, r#"{"a": [1, "2"]}"#, r#"{"a": [1, 2], "b": null}"#, "{}"] {
-            assert!(want.difference(&values(other)).is_some(), "{other}");
+            assert!(expected.difference(&values(other)).is_some(), "{other}");
         }
-        assert!(want.difference(&refused(&[])).is_some());
-        let code = Expected::Refused(Some("RMQ010".to_owned()));
-        assert_eq!(code.difference(&refused(&["RMQ010"])), None);
+        assert!(expected.difference(&rejected(&[])).is_some());
+        let code = Expected::Rejected(Some("RMQ010".to_owned()));
+        assert_eq!(code.difference(&rejected(&["RMQ010"])), None);
         for other in [&[][..], &["RMQ011"], &["RMQ010", "RMQ011"]] {
-            assert!(code.difference(&refused(other)).is_some(), "{other:?}");
+            assert!(code.difference(&rejected(other)).is_some(), "{other:?}");
         }
-        assert!(Expected::Refused(None).difference(&values("{}")).is_some());
+        assert!(Expected::Rejected(None).difference(&values("{}")).is_some());
     }
 
     #[test]
-    fn defaults_are_left_out_and_nothing_else() {
+    fn omits_only_defaults() {
         let shown =
             "a: 1  # default\nb:\n  c: x  # v.yaml:1:1\n  d: {}  # default\ne:\n- f: \"g  # default\"  # --set[0]\n";
         let mut sources = Sources::new();
         let tree = parse(sources.add("shown", shown), shown, Span::new(0, shown.len()), Duplicates::Refuse).unwrap();
-        let want = serde_json::json!({"b": {"c": "x"}, "e": [{"f": "g  # default"}]});
-        assert_eq!(given(&tree, shown).unwrap(), Some(want));
+        let expected = serde_json::json!({"b": {"c": "x"}, "e": [{"f": "g  # default"}]});
+        assert_eq!(explicit_values(&tree, shown).unwrap(), Some(expected));
     }
 }

@@ -12,75 +12,75 @@ use wasmtime::{Engine, ModuleVersionStrategy};
 use crate::{PROGRAM, PROGRAMS, replace};
 
 /// Copies the launcher from the directory `launcher` to `dir`, and runs it there with each invalid file.
-pub fn check(launcher: &Path, folder: &Path) -> Result<()> {
-    fs::create_dir_all(folder)?;
+pub fn check(launcher: &Path, dir: &Path) -> Result<()> {
+    fs::create_dir_all(dir)?;
     for name in PROGRAMS {
-        replace(&launcher.join(name), &folder.join(name))?;
+        replace(&launcher.join(name), &dir.join(name))?;
     }
-    let sound = fs::read(launcher.join(artifact::NAME))?;
-    let cases = cases(&sound)?;
-    for (what, bytes, want) in &cases {
-        let file = folder.join(artifact::NAME);
+    let valid = fs::read(launcher.join(artifact::NAME))?;
+    let cases = cases(&valid)?;
+    for (description, bytes, expected) in &cases {
+        let file = dir.join(artifact::NAME);
         let _ = fs::remove_file(&file);
         if let Some(bytes) = bytes {
             fs::write(&file, bytes)?;
         }
         for name in PROGRAMS {
-            refused(&folder.join(name), want).with_context(|| what.clone())?;
+            check_rejected(&dir.join(name), expected).with_context(|| description.clone())?;
         }
     }
-    through_a_link(launcher, folder)?;
-    println!("    {} files that must not be run are refused", cases.len());
+    check_symlink(launcher, dir)?;
+    println!("    {} invalid modules are rejected", cases.len());
     Ok(())
 }
 
 /// A description, the file's contents (`None` if it is missing), and a substring of the expected error.
 type Case = (String, Option<Vec<u8>>, &'static str);
 
-fn cases(sound: &[u8]) -> Result<Vec<Case>> {
+fn cases(valid: &[u8]) -> Result<Vec<Case>> {
     let mut cases = vec![
         ("no file".to_owned(), None, "is missing"),
         ("an empty file".to_owned(), Some(Vec::new()), "is not whole"),
-        ("half a file".to_owned(), Some(sound[..sound.len() / 2].to_vec()), "is not whole"),
-        ("a file without its last byte".to_owned(), Some(sound[..sound.len() - 1].to_vec()), "is not whole"),
-        ("a byte too much".to_owned(), Some([sound, b"\n"].concat()), "is not whole"),
-        ("a hole of a page".to_owned(), Some(with_hole(sound)), "is damaged"),
+        ("half a file".to_owned(), Some(valid[..valid.len() / 2].to_vec()), "is not whole"),
+        ("a file without its last byte".to_owned(), Some(valid[..valid.len() - 1].to_vec()), "is not whole"),
+        ("an extra byte".to_owned(), Some([valid, b"\n"].concat()), "is not whole"),
+        ("a zeroed page".to_owned(), Some(with_hole(valid)), "is damaged"),
         ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is not whole, or no file of this program"),
     ];
-    let body = sound.len() - 88;
-    for at in [0, 5, 0x41, body / 7, body / 3, body / 2, body - 1, sound.len() - 12, sound.len() - 1] {
-        let mut bytes = sound.to_vec();
-        bytes[at] ^= 1 << (at % 8);
-        cases.push((format!("byte {at} flipped"), Some(bytes), "is damaged"));
+    let body = valid.len() - 88;
+    for offset in [0, 5, 0x41, body / 7, body / 3, body / 2, body - 1, valid.len() - 12, valid.len() - 1] {
+        let mut bytes = valid.to_vec();
+        bytes[offset] ^= 1 << (offset % 8);
+        cases.push((format!("byte {offset} flipped"), Some(bytes), "is damaged"));
     }
     let (version, machine) = (artifact::VERSION, artifact::machine());
     let sealed = |code: &[u8], version: &str, machine: &str| Some(artifact::seal(code.to_vec(), version, machine));
-    cases.push(("another rmq".to_owned(), sealed(&sound[..body], "0.0.9", &machine), "is rmq 0.0.9"));
+    cases.push(("another rmq".to_owned(), sealed(&valid[..body], "0.0.9", &machine), "is rmq 0.0.9"));
     cases.push((
         "another machine".to_owned(),
-        sealed(&sound[..body], version, "s390x-linux"),
+        sealed(&valid[..body], version, "s390x-linux"),
         "is made for s390x-linux",
     ));
-    cases.push(("another wasmtime".to_owned(), sealed(&of_another_wasmtime()?, version, &machine), "does not fit"));
-    cases.push(("other settings".to_owned(), sealed(&of_other_settings()?, version, &machine), "does not fit"));
+    cases.push(("another wasmtime".to_owned(), sealed(&from_other_wasmtime()?, version, &machine), "does not fit"));
+    cases.push(("other settings".to_owned(), sealed(&with_other_settings()?, version, &machine), "does not fit"));
     Ok(cases)
 }
 
-fn with_hole(sound: &[u8]) -> Vec<u8> {
-    let mut bytes = sound.to_vec();
+fn with_hole(valid: &[u8]) -> Vec<u8> {
+    let mut bytes = valid.to_vec();
     bytes.iter_mut().skip(0x10_0000).take(4096).for_each(|byte| *byte = 0);
     bytes
 }
 
 /// Compiles a module that claims to come from another version of wasmtime.
-fn of_another_wasmtime() -> Result<Vec<u8>> {
+fn from_other_wasmtime() -> Result<Vec<u8>> {
     let mut config = engine::config();
     config.module_version(ModuleVersionStrategy::Custom("47".to_owned()))?;
     Ok(Engine::new(&config)?.precompile_module(EMPTY)?)
 }
 
 /// Compiles a module without the time limit.
-fn of_other_settings() -> Result<Vec<u8>> {
+fn with_other_settings() -> Result<Vec<u8>> {
     let mut config = engine::config();
     config.epoch_interruption(false);
     Ok(Engine::new(&config)?.precompile_module(EMPTY)?)
@@ -89,18 +89,18 @@ fn of_other_settings() -> Result<Vec<u8>> {
 /// An empty WebAssembly module.
 const EMPTY: &[u8] = b"\0asm\x01\0\0\0";
 
-fn refused(program: &Path, want: &str) -> Result<()> {
+fn check_rejected(program: &Path, expected: &str) -> Result<()> {
     let output = Command::new(program).arg("version").output()?;
-    let said = String::from_utf8_lossy(&output.stderr);
-    let is_right = output.status.code() == Some(2) && output.stdout.is_empty() && said.lines().count() == 1;
-    ensure!(is_right && said.contains(want), "{}: expected `{want}`, got\n{said}", output.status);
-    ensure!(said.contains("use the native `rmq`"), "no way out in {said}");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    let is_expected = output.status.code() == Some(2) && output.stdout.is_empty() && stderr.lines().count() == 1;
+    ensure!(is_expected && stderr.contains(expected), "{}: expected `{expected}`, got\n{stderr}", output.status);
+    ensure!(stderr.contains("use the native `rmq`"), "the error suggests no alternative: {stderr}");
     Ok(())
 }
 
 /// krew runs the launcher through a symbolic link. The launcher must find its module next to the link's target.
-fn through_a_link(launcher: &Path, folder: &Path) -> Result<()> {
-    let link = folder.join("linked");
+fn check_symlink(launcher: &Path, dir: &Path) -> Result<()> {
+    let link = dir.join("linked");
     let _ = fs::remove_file(&link);
     symlink(launcher.join(PROGRAM), &link)?;
     let output = Command::new(&link).arg("version").output()?;

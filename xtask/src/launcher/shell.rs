@@ -13,47 +13,47 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result, ensure};
 
 use super::{MODULE, NAMES, first_difference, start};
-mod calls;
+mod scripts;
 
 /// The uid and gid of the user `nobody`.
 const NOBODY: u32 = 65_534;
 
-const LONGEST: &str = "60";
+const TIMEOUT_SECONDS: &str = "60";
 
 /// Precedes every script. `as NAME …` runs the program with NAME as `argv[0]`, and `rmq` runs it under its usual name.
 pub(super) const PRELUDE: &str =
     "set -m; exec 2>&1; as() { (exec -a \"$1\" \"$PROGRAM\" \"${@:2}\"); }; rmq() { as rmq \"$@\"; }\n";
 
 /// Values for a three-node cluster that advertises host names, which clients must be able to resolve.
-const NAMES_OF_THREE: &[u8] = b"external: {type: nodePort, advertise: name}
+const THREE_NODE_VALUES: &[u8] = b"external: {type: nodePort, advertise: name}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
 /// The result of a script: its output with the exit code, and the contents of its directory.
-type Seen = (String, BTreeMap<PathBuf, String>);
+type ScriptResult = (String, BTreeMap<PathBuf, String>);
 
 /// Runs every script with both programs. Fails if they differ, or if the native output lacks the expected text.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
-    let place = Place::make(native, launcher)?;
-    let mut wrong = Vec::new();
-    for (script, want) in calls::ALL {
-        let (native, launcher) = (place.run(script, "rmq")?, place.run(script, NAMES[0])?);
-        if !native.0.contains(want) {
-            wrong.push(format!("{script}\n      does not print `{want}`, but\n{}", start(&native.0)));
+    let fixture = Fixture::new(native, launcher)?;
+    let mut failures = Vec::new();
+    for (script, expected) in scripts::ALL {
+        let (native, launcher) = (fixture.run(script, "rmq")?, fixture.run(script, NAMES[0])?);
+        if !native.0.contains(expected) {
+            failures.push(format!("{script}\n      does not print `{expected}`, but\n{}", excerpt(&native.0)));
         }
         if native != launcher {
-            wrong.push(format!("{script}\n      {}", difference(&native, &launcher)));
+            failures.push(format!("{script}\n      {}", difference(&native, &launcher)));
         }
     }
-    fs::remove_dir_all(&place.root)?;
-    for line in &wrong {
+    fs::remove_dir_all(&fixture.root)?;
+    for line in &failures {
         eprintln!("    {line}");
     }
-    ensure!(wrong.is_empty(), "{} of {} calls are not what they should be", wrong.len(), calls::ALL.len());
-    println!("    {} calls, the same in the launcher as in the native program", calls::ALL.len());
+    ensure!(failures.is_empty(), "{} of {} scripts have an unexpected result", failures.len(), scripts::ALL.len());
+    println!("    {} scripts behave the same with the launcher and the native program", scripts::ALL.len());
     Ok(())
 }
 
-fn difference(native: &Seen, launcher: &Seen) -> String {
+fn difference(native: &ScriptResult, launcher: &ScriptResult) -> String {
     if native.0 == launcher.0 {
         return format!("leaves {:?}, and in the launcher {:?}", native.1.keys(), launcher.1.keys());
     }
@@ -61,7 +61,7 @@ fn difference(native: &Seen, launcher: &Seen) -> String {
 }
 
 /// A world-readable directory with the programs, and a working directory that is recreated for each script.
-struct Place {
+struct Fixture {
     root: PathBuf,
 }
 
@@ -71,46 +71,46 @@ fn fresh_bash() -> Command {
         return Command::new("bash");
     }
     let mut command = Command::new("timeout");
-    command.args(["--foreground", LONGEST, "env", "--default-signal=INT,TERM,PIPE", "bash"]);
+    command.args(["--foreground", TIMEOUT_SECONDS, "env", "--default-signal=INT,TERM,PIPE", "bash"]);
     command
 }
 
-impl Place {
-    fn make(native: &Path, launcher: &Path) -> Result<Self> {
+impl Fixture {
+    fn new(native: &Path, launcher: &Path) -> Result<Self> {
         let root = std::env::temp_dir().join(format!("rmq-same-{}", std::process::id()));
         fs::create_dir_all(&root)?;
-        let beside = launcher.with_file_name(MODULE);
-        for (from, name) in [(native, "rmq"), (launcher, NAMES[0]), (launcher, NAMES[1]), (&beside, MODULE)] {
+        let module = launcher.with_file_name(MODULE);
+        for (from, name) in [(native, "rmq"), (launcher, NAMES[0]), (launcher, NAMES[1]), (&module, MODULE)] {
             fs::copy(from, root.join(name)).with_context(|| format!("cannot copy {}", from.display()))?;
         }
         Ok(Self { root })
     }
 
-    fn run(&self, script: &str, program: &str) -> Result<Seen> {
-        let folder = self.folder()?;
+    fn run(&self, script: &str, program: &str) -> Result<ScriptResult> {
+        let dir = self.dir()?;
         let mut bash = fresh_bash();
         bash.args(["--norc", "--noprofile", "-c"]).arg(format!("{PRELUDE}{script}\necho \"code $?\""));
         bash.env_clear().env("PATH", "/usr/bin:/bin").env("PROGRAM", self.root.join(program));
         if nix::unistd::geteuid().is_root() {
             bash.uid(NOBODY).gid(NOBODY);
         }
-        let output = bash.current_dir(&folder).stdin(Stdio::null()).output().context("cannot start bash")?;
+        let output = bash.current_dir(&dir).stdin(Stdio::null()).output().context("cannot start bash")?;
         let mut left = BTreeMap::new();
-        collect(&folder, &folder, &mut left)?;
+        collect(&dir, &dir, &mut left)?;
         Ok((String::from_utf8_lossy(&output.stdout).into_owned(), left))
     }
 
     /// Recreates the working directory, and returns its path.
-    fn folder(&self) -> Result<PathBuf> {
-        let folder = self.root.join("place");
+    fn dir(&self) -> Result<PathBuf> {
+        let dir = self.root.join("place");
         let outside = self.root.join("outside");
-        for old in [&folder, &outside] {
+        for old in [&dir, &outside] {
             if old.is_dir() {
                 fs::set_permissions(old, fs::Permissions::from_mode(0o755))?;
                 fs::remove_dir_all(old)?;
             }
         }
-        for new in [&folder, &outside, &folder.join("conf"), &folder.join("closed"), &folder.join("old")] {
+        for new in [&dir, &outside, &dir.join("conf"), &dir.join("closed"), &dir.join("old")] {
             fs::create_dir_all(new)?;
         }
         let files: [(&str, &[u8]); 13] = [
@@ -127,44 +127,44 @@ impl Place {
             ),
             ("mirror.yaml", b"images: {registry: registry.example:5000}\n"),
             ("option.txt", b"-Xlog:gc"),
-            ("names.yaml", NAMES_OF_THREE),
+            ("names.yaml", THREE_NODE_VALUES),
             ("hosts", b"127.0.0.1 localhost\n"),
             ("Corefile", b".:53 {\n    kubernetes cluster.local\n    reload\n}\n"),
         ];
         for (name, text) in files {
-            fs::write(folder.join(name), text)?;
+            fs::write(dir.join(name), text)?;
         }
-        fs::write(folder.join("big.yaml"), vec![b'#'; 9 << 20])?;
+        fs::write(dir.join("big.yaml"), vec![b'#'; 9 << 20])?;
         for (name, to) in
             [("link.yaml", "conf/../values.yaml"), ("loop.yaml", "loop.yaml"), ("dangling.yaml", "nowhere")]
         {
-            symlink(to, folder.join(name))?;
+            symlink(to, dir.join(name))?;
         }
-        symlink(outside.join("far.yaml"), folder.join("far.yaml"))?;
-        symlink(&outside, folder.join("away"))?;
-        hand_over(&self.root)?;
+        symlink(outside.join("far.yaml"), dir.join("far.yaml"))?;
+        symlink(&outside, dir.join("away"))?;
+        chown_to_nobody(&self.root)?;
         for closed in ["closed", "unreadable.yaml"] {
-            fs::set_permissions(folder.join(closed), fs::Permissions::from_mode(0o0))?;
+            fs::set_permissions(dir.join(closed), fs::Permissions::from_mode(0o0))?;
         }
-        Ok(folder)
+        Ok(dir)
     }
 }
 
 /// If running as root, recursively gives the files to the user that runs the scripts.
-fn hand_over(path: &Path) -> Result<()> {
+fn chown_to_nobody(path: &Path) -> Result<()> {
     if !nix::unistd::geteuid().is_root() {
         return Ok(());
     }
     std::os::unix::fs::lchown(path, Some(NOBODY), Some(NOBODY))?;
     if path.symlink_metadata()?.is_dir() {
-        fs::read_dir(path)?.try_for_each(|entry| hand_over(&entry?.path()))?;
+        fs::read_dir(path)?.try_for_each(|entry| chown_to_nobody(&entry?.path()))?;
     }
     Ok(())
 }
 
 /// Records a directory's files and link targets recursively, without the contents of unreadable entries.
-fn collect(root: &Path, folder: &Path, left: &mut BTreeMap<PathBuf, String>) -> Result<()> {
-    for entry in fs::read_dir(folder)? {
+fn collect(root: &Path, dir: &Path, left: &mut BTreeMap<PathBuf, String>) -> Result<()> {
+    for entry in fs::read_dir(dir)? {
         let path = entry?.path();
         let name = path.strip_prefix(root)?.to_path_buf();
         let kind = path.symlink_metadata()?;

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::helm::{Helm, Place, copy_folder};
+use super::helm::{Helm, Fixture, copy_dir};
 use crate::process;
 
 /// Each page, and the minimum number of `helm template` commands on it.
@@ -12,18 +12,18 @@ const PAGES: &[(&str, usize)] = &[("docs/helm-chart.md", 3), ("charts/rocketmq/R
 
 /// Runs every line that starts with `helm template`. Lines that name the post-renderer's executable are for Helm 3, and
 /// lines that name the plugin are for Helm 4.
-pub fn run(helm: &Helm, place: &Place) -> Result<()> {
+pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let root = process::project_root();
-    let folder = place.folder.join("pages");
-    copy_folder(&root.join("examples"), &folder.join("examples"))?;
-    copy_folder(&place.chart, &folder.join("charts/rocketmq"))?;
-    std::fs::copy(root.join("examples/two-groups.yaml"), folder.join("values.yaml"))?;
-    for (page, least) in PAGES {
+    let dir = fixture.dir.join("pages");
+    copy_dir(&root.join("examples"), &dir.join("examples"))?;
+    copy_dir(&fixture.chart, &dir.join("charts/rocketmq"))?;
+    std::fs::copy(root.join("examples/two-groups.yaml"), dir.join("values.yaml"))?;
+    for (page, min_count) in PAGES {
         let text = std::fs::read_to_string(root.join(page)).with_context(|| (*page).to_owned())?;
         let calls: Vec<&str> = text.lines().filter(|line| line.starts_with("helm template ")).collect();
-        ensure!(calls.len() >= *least, "{page} shows {} calls of helm template", calls.len());
+        ensure!(calls.len() >= *min_count, "{page} shows {} calls of helm template", calls.len());
         for call in calls.iter().filter(|call| is_for(helm, call)) {
-            shown(helm, &folder, call).with_context(|| format!("{page}: {call}"))?;
+            check_command(helm, &dir, call).with_context(|| format!("{page}: {call}"))?;
         }
     }
     Ok(())
@@ -36,8 +36,8 @@ fn is_for(helm: &Helm, call: &str) -> bool {
     }
 }
 
-fn shown(helm: &Helm, folder: &Path, call: &str) -> Result<()> {
-    let output = helm.shell(folder, call)?;
+fn check_command(helm: &Helm, dir: &Path, call: &str) -> Result<()> {
+    let output = helm.shell(dir, call)?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let printed = String::from_utf8_lossy(&output.stdout);
     ensure!(printed.contains("kind: StatefulSet"), "it prints no cluster");

@@ -8,21 +8,21 @@ use super::go;
 use crate::{cache, process};
 
 /// The CRD files to copy from a Go module.
-struct Types {
+struct CrdSource {
     module: &'static str,
-    folder: &'static str,
+    dir: &'static str,
     files: &'static [&'static str],
 }
 
-const ALL: [Types; 2] = [
-    Types {
+const ALL: [CrdSource; 2] = [
+    CrdSource {
         module: "github.com/prometheus-operator/prometheus-operator@v0.93.0",
-        folder: "example/prometheus-operator-crd",
+        dir: "example/prometheus-operator-crd",
         files: &["monitoring.coreos.com_podmonitors.yaml", "monitoring.coreos.com_prometheusrules.yaml"],
     },
-    Types {
+    CrdSource {
         module: "github.com/cert-manager/cert-manager@v1.21.3",
-        folder: "deploy/crds",
+        dir: "deploy/crds",
         files: &["cert-manager.io_certificates.yaml"],
     },
 ];
@@ -30,16 +30,16 @@ const ALL: [Types; 2] = [
 /// Returns the directory with all CRD files.
 pub fn all() -> Result<PathBuf> {
     let recipe: Vec<&str> =
-        ALL.iter().flat_map(|types| [types.module].into_iter().chain(types.files.iter().copied())).collect();
-    cache::keyed("types", &recipe, |folder| ALL.iter().try_for_each(|types| types.copy(folder)))
+        ALL.iter().flat_map(|source| [source.module].into_iter().chain(source.files.iter().copied())).collect();
+    cache::keyed("types", &recipe, |dir| ALL.iter().try_for_each(|source| source.copy(dir)))
 }
 
-impl Types {
+impl CrdSource {
     fn copy(&self, into: &Path) -> Result<()> {
         process::step(&format!("go mod download {}", self.module), || {
-            let from = go::module(self.module)?.join(self.folder);
+            let from = go::module(self.module)?.join(self.dir);
             self.files.iter().try_for_each(|file| {
-                std::fs::copy(from.join(file), into.join(file)).with_context(|| format!("no {file} in it")).map(drop)
+                std::fs::copy(from.join(file), into.join(file)).with_context(|| format!("the module has no {file}")).map(drop)
             })
         })
     }
