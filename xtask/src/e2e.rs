@@ -14,8 +14,8 @@ use crate::prerequisites::{self, Prerequisite};
 use crate::process::{self, cargo};
 use crate::support::build::{self, Profile};
 use crate::tools::clients::{Program, build_client};
-use crate::tools::go::{self, Compiler};
-use crate::tools::{kubernetes, nodes, prometheus, rocketmq, crds};
+use crate::tools::go::{self, BuildMode};
+use crate::tools::{crds, kubernetes, nodes, prometheus, rocketmq};
 
 /// The prerequisites of the e2e runner.
 pub const PREREQUISITES: &[Prerequisite] = &[
@@ -32,8 +32,15 @@ pub const PREREQUISITES: &[Prerequisite] = &[
 ];
 
 /// The prerequisites of scenarios on real nodes.
-pub const REAL_NODE_PREREQUISITES: &[Prerequisite] =
-    &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Go, Prerequisite::Jdk, Prerequisite::Maven, Prerequisite::Namespaces, Prerequisite::RealNodes];
+pub const REAL_NODE_PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::Go,
+    Prerequisite::Jdk,
+    Prerequisite::Maven,
+    Prerequisite::Namespaces,
+    Prerequisite::RealNodes,
+];
 
 /// The RocketMQ version that is downloaded for every run.
 const DEFAULT_VERSION: &str = rocketmq::SERVERS[0];
@@ -117,7 +124,7 @@ fn tools(needed: &str) -> Result<serde_json::Value> {
 }
 
 fn helm_paths() -> Result<Value> {
-    let helm = |module| go::ensure_installed("helm", module, Compiler::Unoptimised);
+    let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
     let post_renderer = dist::unpacked("rmq-post-renderer", Profile::Dev, "e2e")?;
     Ok(json!({"three": helm(go::HELM[0])?, "four": helm(go::HELM[1])?, "postRenderer": post_renderer}))
 }

@@ -114,8 +114,8 @@ impl Target {
         command.arg(format!("-exact_artifact_path={}", failing_input.display()));
         let result = process::run(command.arg(self.dir.join("new")).arg(self.unpack_corpus()?));
         if result.is_err() && failing_input.is_file() {
-            let (name, failing_input) = (&self.name, failing_input.display());
-            bail!("a property is violated by {failing_input}\nTo replay this input: cargo xtask fuzz {name} {failing_input}");
+            let (name, file) = (&self.name, failing_input.display());
+            bail!("a property is violated by {file}\nTo replay this input: cargo xtask fuzz {name} {file}");
         }
         result
     }

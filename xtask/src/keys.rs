@@ -79,7 +79,11 @@ fn tables(releases: &[Release], is_read: impl Fn(&Release) -> bool) -> Result<BT
     for (number, release) in releases.iter().enumerate().filter(|(_, release)| is_read(release)) {
         for (class, key, definition) in process::step(&format!("keys of {}", release.version), || dump(release))? {
             let definitions = tables.entry(class).or_default().entry(key).or_default();
-            ensure!(definitions.insert(number, definition).is_none(), "{class} has a duplicate key in {}", release.version);
+            ensure!(
+                definitions.insert(number, definition).is_none(),
+                "{class} has a duplicate key in {}",
+                release.version
+            );
         }
     }
     for class in &CLASSES {
@@ -137,7 +141,8 @@ fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)
     let fields: Vec<&str> = line.split('\t').collect();
     let [java, key, kind, default] = fields[..] else { bail!("the key dump printed: {line}") };
     let java = java.trim_start_matches("org.apache.rocketmq.");
-    let class = CLASSES.iter().find(|class| class.java.contains(&java)).context("the key dump names an unknown class")?;
+    let class =
+        CLASSES.iter().find(|class| class.java.contains(&java)).context("the key dump names an unknown class")?;
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
 
@@ -174,7 +179,8 @@ fn range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<us
 fn text(releases: &[Release], table: &KeyTable) -> String {
     let mut lines = Vec::new();
     for (key, definitions) in table {
-        let definitions: Vec<(usize, &KeyDefinition)> = definitions.iter().map(|(number, definition)| (*number, definition)).collect();
+        let definitions: Vec<(usize, &KeyDefinition)> =
+            definitions.iter().map(|(number, definition)| (*number, definition)).collect();
         for run in definitions.chunk_by(|(a, definition), (b, next)| a + 1 == *b && definition == next) {
             let ((first, (kind, default)), (last, _)) = (run[0], run[run.len() - 1]);
             lines.push(format!("{key}\t{kind}\t{}\t{default}\n", range_text(releases, first, last)));

@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use super::measure::{self, Subject};
 use super::millis;
-use super::scale::{MAX_GROWTH, SPAWNS, file, row};
+use super::scale::{MAX_GROWTH, SPAWNS, print_row, write_input};
 use crate::support::build::{self, Profile};
 
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
@@ -46,13 +46,20 @@ pub fn print() -> Result<bool> {
         };
         let subjects = [subject(size / 4)?, subject(size)?];
         let samples = measure::interleaved(&subjects, SPAWNS)?;
-        let [small_value, large_value] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        let [small_value, large_value] =
+            [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &=
+            print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let [small_value, large_value] =
             subjects.map(|subject| measure::peak_memory(&(subject.call)()).map(|bytes| bytes as f64 / 1e6));
         let (small_value, large_value) = (small_value?, large_value?);
-        is_met &= print_row("  memory", &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        is_met &= print_row(
+            "  memory",
+            &format!("{small_value:>8.1} {large_value:>8.1}"),
+            large_value / small_value,
+            MAX_GROWTH,
+        );
     }
     Ok(is_met)
 }

@@ -8,12 +8,12 @@ use anyhow::Result;
 use crate::prerequisites::{self, Prerequisite};
 use crate::process;
 use crate::support::build;
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 
 /// Returns Helm in this version, built with the default compiler flags.
 pub fn program(module: &str) -> Result<PathBuf> {
     prerequisites::require(&[Prerequisite::Go])?;
-    go::ensure_installed("helm", module, Compiler::Default)
+    go::ensure_installed("helm", module, BuildMode::Default)
 }
 
 /// Returns a `helm template` command for the benchmark chart, with `extra` additional objects.

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::measure::{self, Subject};
 use super::millis;
 use crate::support::build::{self, Profile};
-use crate::tools::go::{self, Compiler, KUBECONFORM};
+use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
 /// The input repeats this cluster, each time in a different namespace.
 const CLUSTER: &str = include_str!("../../../tests/data/lint/healthy.yaml");
@@ -41,7 +41,7 @@ pub fn print() -> Result<bool> {
         fs::write(file, (0..count).map(in_namespace).collect::<Vec<_>>().join("---\n"))?;
     }
     let (rmq, kubeconform) =
-        (build::native("rmq", Profile::Dist)?, go::ensure_installed("kubeconform", KUBECONFORM, Compiler::Default)?);
+        (build::native("rmq", Profile::Dist)?, go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?);
     let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", schemas(&dir)?.display());
     let subjects = [
         subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
@@ -51,7 +51,10 @@ pub fn print() -> Result<bool> {
     let samples = measure::interleaved(&subjects, SPAWNS)?;
     let [rmq_ms, quarter, other] =
         [0, 1, 2].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-    println!("\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {other:.0}, ratio {:.2}", rmq_ms / other);
+    println!(
+        "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {other:.0}, ratio {:.2}",
+        rmq_ms / other
+    );
     println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH}", rmq_ms / quarter);
     Ok(rmq_ms < other && rmq_ms / quarter <= MAX_GROWTH)
 }

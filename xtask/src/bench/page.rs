@@ -47,7 +47,13 @@ struct TypingLatency {
 
 /// Builds the web UI, prints the measurements, and returns whether every budget is met.
 pub fn print() -> Result<bool> {
-    prerequisites::require(&[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm, Prerequisite::Chromium])?;
+    prerequisites::require(&[
+        Prerequisite::RustToolchain,
+        Prerequisite::CCompiler,
+        Prerequisite::Node,
+        Prerequisite::Npm,
+        Prerequisite::Chromium,
+    ])?;
     let built = web::build(Profile::Dist)?;
     let measured = measure(&built.site)?;
     let is_small = sizes(&built.site, &measured.cold.loaded)?;

@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use super::measure::{self, Subject};
 use super::millis;
-use super::scale::{MAX_GROWTH, SPAWNS, file, row, stored_brokers};
+use super::scale::{MAX_GROWTH, SPAWNS, print_row, stored_brokers, write_input};
 use crate::process;
 use crate::support::build::{self, Profile};
 
@@ -48,11 +48,14 @@ pub fn print() -> Result<bool> {
         let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
         let memory = measure::peak_memory(&(large.call)())?;
         let samples = measure::interleaved(&[small, large], SPAWNS)?;
-        let [small_value, large_value] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        let [small_value, large_value] =
+            [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &=
+            print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = memory as f64 / bytes as f64;
-        is_met &= print_row("  peak memory / input", &format!("{:>14} MB", memory / 1_000_000), ratio, MAX_MEMORY_RATIO);
+        is_met &=
+            print_row("  peak memory / input", &format!("{:>14} MB", memory / 1_000_000), ratio, MAX_MEMORY_RATIO);
     }
     Ok(is_met)
 }

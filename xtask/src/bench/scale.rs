@@ -48,8 +48,10 @@ pub fn print() -> Result<bool> {
             Ok(Subject { name: name.to_owned(), objects, call: Box::new(call) })
         };
         let samples = measure::interleaved(&[call(OBJECTS[0])?, call(OBJECTS[1])?], SPAWNS)?;
-        let [small_value, large_value] = [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
+        let [small_value, large_value] =
+            [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+        is_met &=
+            print_row(name, &format!("{small_value:>8.1} {large_value:>8.1}"), large_value / small_value, MAX_GROWTH);
     }
     Ok(memory(&rmq)? && is_met)
 }

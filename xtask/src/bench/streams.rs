@@ -10,7 +10,7 @@ use super::measure::{self, Subject};
 use super::millis;
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 
 /// The number of documents in each input.
 const DOCUMENTS: usize = 1280;
@@ -52,7 +52,7 @@ const MAX_MEMORY_RATIO: f64 = 2.0;
 pub fn print() -> Result<bool> {
     let rmq = build::native("rmq", Profile::Dist)?;
     let empty = build::native("empty", Profile::Dist)?;
-    let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, Compiler::Default)?;
+    let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, BuildMode::Default)?;
     println!("\npost-render of about 5 MB of manifests, CPU of a whole process, medians");
     println!("{:<30} {:>9} {:>9} {:>9}  {:>8} {:>7}", "", "rmq ms", "peer ms", "ratio", "budget", "");
     let mut is_met = true;

@@ -3,7 +3,7 @@
 use anyhow::Result;
 
 use crate::support::build::{self, Profile};
-use crate::tools::clients::{VIA_PROXY, LOCATIONS, REMOTING, build_client};
+use crate::tools::clients::{LOCATIONS, REMOTING, VIA_PROXY, build_client};
 
 /// Clusters with external access: a name, the `rmq` arguments, and the client languages to test. They cover advertised
 /// host names in each mode, advertised IP addresses, and proxies.

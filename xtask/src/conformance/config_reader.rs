@@ -173,7 +173,9 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
     let version_number = Version::parse(version);
     for (feature, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
         let is_supported = version_number.is_some_and(|version| version >= oldest);
-        rmq.args((!is_supported).then(|| ["--set".to_owned(), format!("{feature}.enabled=false")]).into_iter().flatten());
+        rmq.args(
+            (!is_supported).then(|| ["--set".to_owned(), format!("{feature}.enabled=false")]).into_iter().flatten(),
+        );
     }
     rmq.args(version.starts_with("4.").then_some(["--set", "mode=dledger"]).into_iter().flatten());
     let output = process::output_with_input(&mut rmq, case.values.clone().into_bytes())?;
@@ -205,7 +207,11 @@ fn config_files(config_map: &serde_json::Value) -> Result<Files> {
     let data = config_map["data"].as_object().context("a ConfigMap without data")?;
     let is_config = |name: &str| Path::new(name).extension().is_some_and(|extension| extension == "conf");
     let texts = data.iter().filter(|(name, _)| is_config(name));
-    texts.map(|(name, text)| Ok((name.clone(), text.as_str().context("ConfigMap data that is not a string")?.to_owned()))).collect()
+    texts
+        .map(|(name, text)| {
+            Ok((name.clone(), text.as_str().context("ConfigMap data that is not a string")?.to_owned()))
+        })
+        .collect()
 }
 
 /// Returns the names of the config files that the Pods of a StatefulSet start with.

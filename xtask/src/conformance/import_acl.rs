@@ -193,7 +193,7 @@ fn allowed(version: &str, root: &Path, home: &Path) -> Result<Requests> {
 /// Fails for a gained permission and for a silently lost one. Returns the number of reported losses.
 fn compare(old: &Requests, new: &Requests, warnings: &str) -> Result<usize> {
     let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
-    // An old broker that converts a password rejects its written form. That is another password, not another permission.
+    // An old broker that converts a password rejects its written form. That changes the password, not a permission.
     let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
     let gained: Vec<&String> = new.difference(old).filter(|request| !is_other_password(request)).collect();
     ensure!(gained.is_empty(), "{} permissions are gained: {gained:#?}", gained.len());

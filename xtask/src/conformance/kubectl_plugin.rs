@@ -63,7 +63,8 @@ fn check_missing_module(native: &Path, package: &Path) -> Result<()> {
     std::fs::remove_file(package.join(launcher::MODULE))?;
     let actual = fixture.kubectl(&["rmq", "render"], Path::new("/dev/null"))?;
     let stderr = String::from_utf8_lossy(&actual.stderr);
-    let is_expected = actual.status.code() == Some(2) && actual.stdout.is_empty() && stderr.contains("rmq.cwasm is missing");
+    let is_expected =
+        actual.status.code() == Some(2) && actual.stdout.is_empty() && stderr.contains("rmq.cwasm is missing");
     ensure!(is_expected, "kubectl rmq without rmq.cwasm: {}\n{stderr}", actual.status);
     Ok(())
 }

@@ -11,7 +11,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 
 /// The expected number of StatefulSets: name servers, controllers and two broker groups.
 const WORKLOADS: usize = 4;
@@ -47,7 +47,7 @@ impl Fixture {
             std::fs::remove_dir_all(&dir)?;
         }
         std::fs::create_dir_all(dir.join("bin"))?;
-        let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, Compiler::Unoptimised)?.canonicalize()?;
+        let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, BuildMode::Unoptimised)?.canonicalize()?;
         symlink(kustomize, dir.join("bin/kustomize"))?;
         symlink(build::native("rmq", Profile::Dev)?.canonicalize()?, dir.join("bin/rmq"))?;
         for example in ["transformer", "generator"] {
@@ -124,8 +124,11 @@ fn check_documented_examples(fixture: &Fixture) -> Result<()> {
     let files: Vec<_> = fixture.all("transformer")?.into_iter().chain(fixture.all("generator")?).collect();
     ensure!(files.len() == 5, "expected 5 files in packaging/krm, found {}", files.len());
     for (path, text) in files {
-        let plain: String =
-            text.lines().filter(|line| !line.trim_start().starts_with('#')).map(|line| line.to_owned() + "\n").collect();
+        let plain: String = text
+            .lines()
+            .filter(|line| !line.trim_start().starts_with('#'))
+            .map(|line| line.to_owned() + "\n")
+            .collect();
         let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;
         ensure!(page.contains(&format!("```yaml\n# {name}\n{plain}```\n")), "{PAGE} does not show {}", path.display());
     }
@@ -134,12 +137,18 @@ fn check_documented_examples(fixture: &Fixture) -> Result<()> {
 
 /// The transformer must yield the objects that `rmq render` prints, with the kustomization's prefix and namespace.
 fn check_transformer(fixture: &Fixture) -> Result<()> {
-    fixture.write_files("values", &[("values.yaml", "broker: {groups: 2}\nimage: {registry: 'registry.example:5000'}\n")])?;
+    fixture.write_files(
+        "values",
+        &[("values.yaml", "broker: {groups: 2}\nimage: {registry: 'registry.example:5000'}\n")],
+    )?;
     let rendered = fixture.rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
     fixture.write_files("rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
     let (built, expected) = (fixture.build("transformer")?, fixture.build("rendered")?);
     ensure!(built == expected, "the transformer and rmq render produce different objects: {}", fixture.dir.display());
-    ensure!(expected.matches("\nkind: StatefulSet\n").count() == WORKLOADS, "rmq render printed the wrong number of StatefulSets");
+    ensure!(
+        expected.matches("\nkind: StatefulSet\n").count() == WORKLOADS,
+        "rmq render printed the wrong number of StatefulSets"
+    );
     Ok(())
 }
 
@@ -147,14 +156,16 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
 fn check_generator(fixture: &Fixture) -> Result<()> {
     fixture.write_files("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
     let rendered = fixture.rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
-    fixture.write_files("plain-rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
+    fixture
+        .write_files("plain-rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
     let built = fixture.build("generator")?;
     ensure!(built == fixture.build("plain-rendered")?, "the generator and rmq render produce different objects");
     let cluster = fixture.read("generator/cluster.yaml")?;
     let prefixed = "namePrefix: x-\ngenerators: [cluster.yaml]\n";
     fixture.write_files("prefixed", &[("cluster.yaml", &cluster), ("kustomization.yaml", prefixed)])?;
     let wrong = fixture.build("prefixed")?;
-    let is_inconsistent = wrong.contains("name: x-rocketmq-broker\n") && !wrong.contains("brokerName=x-rocketmq-broker");
+    let is_inconsistent =
+        wrong.contains("name: x-rocketmq-broker\n") && !wrong.contains("brokerName=x-rocketmq-broker");
     ensure!(is_inconsistent, "kustomize renames generated objects consistently: remove the warning from {PAGE}");
     Ok(())
 }
@@ -201,7 +212,10 @@ fn check_harden(fixture: &Fixture) -> Result<()> {
     let (head, _) = config.split_once("spec:").context("no spec in post-render.yaml")?;
     let config = format!("{head}spec: {{harden: true}}\n");
     let function = "resources: [chart.yaml]\ntransformers: [post-render.yaml]\n";
-    fixture.write_files("harden", &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", function)])?;
+    fixture.write_files(
+        "harden",
+        &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", function)],
+    )?;
     let piped = fixture.rmq(&["post-render", "--harden", "-q", "harden/chart.yaml"])?;
     fixture.write_files("piped", &[("chart.yaml", &piped), ("kustomization.yaml", "resources: [chart.yaml]\n")])?;
     let objects = |dir: &str| -> Result<Vec<String>> {
@@ -212,7 +226,11 @@ fn check_harden(fixture: &Fixture) -> Result<()> {
         Ok(objects)
     };
     let built = objects("harden")?;
-    ensure!(built == objects("piped")?, "the function and --harden produce different objects: {}", fixture.dir.display());
+    ensure!(
+        built == objects("piped")?,
+        "the function and --harden produce different objects: {}",
+        fixture.dir.display()
+    );
     ensure!(built.iter().any(|object| object.contains("kind: PodDisruptionBudget")), "nothing was hardened");
     Ok(())
 }
@@ -236,12 +254,14 @@ fn check_failure(fixture: &Fixture) -> Result<()> {
 /// Runs the documented commands verbatim in the copy of packaging/krm.
 fn check_documented_commands(fixture: &Fixture) -> Result<()> {
     let cluster = fixture.read("transformer/cluster.yaml")?;
-    fixture.write_files("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;
+    fixture
+        .write_files("plain", &[("cluster.yaml", &cluster), ("kustomization.yaml", "resources: [cluster.yaml]\n")])?;
     let page = std::fs::read_to_string(process::project_root().join(PAGE))?;
     let blocks: Vec<&str> = page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     ensure!(blocks.len() == 4, "expected four blocks in {PAGE}, found {}", blocks.len());
     for block in blocks {
-        let text = successful_stdout(&fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?, block)?;
+        let text =
+            successful_stdout(&fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?, block)?;
         ensure!(text.matches("kind: StatefulSet\n").count() == WORKLOADS, "the cluster is missing:\n{block}\n{text}");
     }
     Ok(())

@@ -50,7 +50,12 @@ pub fn run() -> Result<()> {
         let home = dir.join(format!("{number:02}"));
         let ours = programs.patch_with_rmq(case, &home).with_context(|| case.name.clone())?;
         let theirs = programs.patch_with_kubectl(case, &plain, &home).with_context(|| case.name.clone())?;
-        ensure!(case.refused == theirs.is_none(), "{}: `refused` does not match the result of kubectl: {}", case.name, home.display());
+        ensure!(
+            case.refused == theirs.is_none(),
+            "{}: `refused` does not match the result of kubectl: {}",
+            case.name,
+            home.display()
+        );
         if (ours == theirs) == case.planted {
             failures.push(format!("{} ({})", case.name, home.display()));
         }

@@ -105,7 +105,8 @@ pub(super) fn verdict(stream: &str, attempted: &Attempt, before: &ParsedYaml, af
         return Verdict::Wrong(inconsistency);
     }
     if attempted.after == stream {
-        let is_missed = attempted.planned.iter().any(|(before, after)| after.len() != 1 || !is_same(before, after.first()));
+        let is_missed =
+            attempted.planned.iter().any(|(before, after)| after.len() != 1 || !is_same(before, after.first()));
         return if is_missed && !attempted.is_reported {
             Verdict::Wrong("a planned change was silently skipped")
         } else {

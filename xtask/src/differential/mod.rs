@@ -5,8 +5,8 @@
 
 #[path = "../../../tests/corefile/answer.rs"]
 mod answer;
-pub mod corefile;
 mod compare;
+pub mod corefile;
 mod mutate;
 
 use std::path::Path;
@@ -90,7 +90,9 @@ fn verdicts(oracle: &Path, config: &Config, streams: &[String]) -> Result<Vec<Ve
     let parsed: Vec<(ParsedYaml, ParsedYaml)> =
         go_oracle::read(oracle, &before)?.into_iter().zip(go_oracle::read(oracle, &after)?).collect();
     let judged = streams.iter().zip(&attempts).zip(&parsed);
-    Ok(judged.map(|((stream, attempted), (before, after))| compare::verdict(stream, attempted, before, after)).collect())
+    Ok(judged
+        .map(|((stream, attempted), (before, after))| compare::verdict(stream, attempted, before, after))
+        .collect())
 }
 
 /// Minimises a failing input by removing lines while it still fails for the same reason.
@@ -102,8 +104,10 @@ fn minimise(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Resul
             |index: usize| [lines.get(..index), lines.get(index + 1..)].into_iter().flatten().flatten().copied();
         let smaller: Vec<String> = (0..lines.len()).map(|index| without(index).collect()).collect();
         let verdicts = verdicts(oracle, config, &smaller)?;
-        let failures =
-            smaller.iter().zip(verdicts).find(|(_, verdict)| matches!(verdict, Verdict::Wrong(cause) if *cause == reason));
+        let failures = smaller
+            .iter()
+            .zip(verdicts)
+            .find(|(_, verdict)| matches!(verdict, Verdict::Wrong(cause) if *cause == reason));
         let Some((next, _)) = failures else { return Ok(smallest) };
         smallest.clone_from(next);
     }

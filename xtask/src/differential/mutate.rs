@@ -17,7 +17,7 @@ impl Random {
         usize::try_from((mixed ^ (mixed >> 31)) % limit).unwrap_or_default()
     }
 
-    pub(super) fn one<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
+    pub(super) fn choose<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
         all.get(self.below(all.len()))
     }
 }

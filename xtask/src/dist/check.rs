@@ -6,12 +6,12 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::{Artifacts, VERSION, release, build_release};
+use super::{Artifacts, VERSION, build_release, release};
 use crate::prerequisites::Prerequisite;
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::support::platform::Platform;
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 use crate::tools::scripts;
 
 /// `Namespaces` implies root, which the image test needs for `chroot`.
@@ -146,7 +146,7 @@ fn run_in_image(image: &str, expected: &[u8]) -> Result<()> {
 
 /// krew must install the archive from the manifest, and the installed plugin must run.
 fn check_krew(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
-    let krew = go::ensure_installed("krew", go::KREW, Compiler::Unoptimised)?;
+    let krew = go::ensure_installed("krew", go::KREW, BuildMode::Unoptimised)?;
     let home = build::new_dir(&format!("{WORK_DIR}/krew"))?;
     let platform = Platform::host()?;
     let archive = artifacts.dir.join(format!("kubectl-rmq-{VERSION}-{}-{}.tar.gz", platform.os, platform.arch));

@@ -68,7 +68,8 @@ impl PackageSpec {
     fn assemble(&self, profile: Profile) -> Result<Package> {
         let mut package = Package::new(self.name)?;
         let platform = self.platform.map_or_else(Platform::host, Ok)?;
-        (self.fill)(&mut package, profile, platform).with_context(|| format!("cannot assemble the package {}", self.name))?;
+        (self.fill)(&mut package, profile, platform)
+            .with_context(|| format!("cannot assemble the package {}", self.name))?;
         Ok(package)
     }
 
@@ -81,7 +82,13 @@ impl PackageSpec {
 }
 
 /// The prerequisites for cross-compiling on Linux.
-const PREREQUISITES: &[Prerequisite] = &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::CrossCompilers, Prerequisite::Node, Prerequisite::Npm];
+const PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::CrossCompilers,
+    Prerequisite::Node,
+    Prerequisite::Npm,
+];
 
 /// Builds the release, and prints its checksums and directory.
 pub fn run(args: &[String]) -> Result<()> {

@@ -64,7 +64,8 @@ fn sums(dir: &Path) -> Result<BTreeMap<String, String>> {
     for entry in fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let is_signature = path.extension().is_some_and(|suffix| SIGNATURE_EXTENSIONS.iter().any(|signed| suffix == *signed));
+        let is_signature =
+            path.extension().is_some_and(|suffix| SIGNATURE_EXTENSIONS.iter().any(|signed| suffix == *signed));
         if path.is_file() && name != CHECKSUMS && !is_signature {
             sums.insert(name, sha256_hex(&fs::read(&path)?));
         }
@@ -77,15 +78,19 @@ fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
     // On GitHub, the release URL starts with the project's home page.
     let home = url.split("/releases/").next().unwrap_or(url);
     let template = with_version("packaging/krew/rmq.yaml")?.replace("{url}", url).replace("{home}", home);
-    let (head, entry_template) = template.split_once("  - selector").context("the krew manifest template has no platform entry")?;
+    let (head, entry_template) =
+        template.split_once("  - selector").context("the krew manifest template has no platform entry")?;
     let mut manifest = head.to_owned();
     for (archive, sum) in sums {
         let Some(platform) = archive.strip_prefix(&format!("kubectl-rmq-{VERSION}-")) else { continue };
         let platform = platform.strip_suffix(".tar.gz").and_then(|platform| platform.split_once('-'));
         let (os, arch) = platform.with_context(|| format!("{archive} names no platform"))?;
         let suffix = if os == "windows" { ".exe" } else { "" };
-        let substitutions = [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", sum), ("{exe}", suffix)];
-        let entry = substitutions.iter().fold(entry_template.to_owned(), |text, (placeholder, value)| text.replace(placeholder, value));
+        let substitutions =
+            [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", sum), ("{exe}", suffix)];
+        let entry = substitutions
+            .iter()
+            .fold(entry_template.to_owned(), |text, (placeholder, value)| text.replace(placeholder, value));
         let _ = write!(manifest, "  - selector{entry}");
     }
     Ok(manifest)

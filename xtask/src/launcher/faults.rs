@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 
-use super::{NAMES, first_difference, shell::PRELUDE, start};
+use super::{NAMES, excerpt, first_difference, shell::PRELUDE};
 use crate::support::build::{self, Profile};
 
 /// Mounts a small tmpfs at `disk`, and defines `fill`, which uses up its space.

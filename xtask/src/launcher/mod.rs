@@ -100,7 +100,7 @@ fn excerpt(text: &str) -> String {
 fn first_difference(native: &str, launcher: &str) -> String {
     let ends = |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
     let (native, launcher) = (ends(native), ends(launcher));
-    let fixture = native.iter().zip(&launcher).enumerate().find(|(_, (left, other))| left != other);
-    let (line, (left, other)) = fixture.unwrap_or((0, (&native[0], &launcher[0])));
-    format!("line {} is `{left}`, and in the launcher `{other}`", line + 1)
+    let mismatch = native.iter().zip(&launcher).enumerate().find(|(_, (left, right))| left != right);
+    let (line, (left, right)) = mismatch.unwrap_or((0, (&native[0], &launcher[0])));
+    format!("line {} is `{left}`, and in the launcher `{right}`", line + 1)
 }

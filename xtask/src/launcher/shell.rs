@@ -12,7 +12,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use super::{MODULE, NAMES, first_difference, start};
+use super::{MODULE, NAMES, excerpt, first_difference};
 mod scripts;
 
 /// The uid and gid of the user `nobody`.
@@ -20,7 +20,7 @@ const NOBODY: u32 = 65_534;
 
 const TIMEOUT_SECONDS: &str = "60";
 
-/// Precedes every script. `as NAME …` runs the program with NAME as `argv[0]`, and `rmq` runs it under its usual name.
+/// Precedes every script. `as NAME …` runs the program with NAME as `argv[0]`, and `rmq` uses its usual name.
 pub(super) const PRELUDE: &str =
     "set -m; exec 2>&1; as() { (exec -a \"$1\" \"$PROGRAM\" \"${@:2}\"); }; rmq() { as rmq \"$@\"; }\n";
 

@@ -10,7 +10,7 @@ use anyhow::{Result, ensure};
 use nix::pty::openpty;
 use nix::sys::termios::{LocalFlags, SetArg, tcgetattr, tcsetattr};
 
-use super::{first_difference, start};
+use super::{excerpt, first_difference};
 use crate::process;
 
 /// The arguments, the typed input, and a substring of the output. Interactive input ends with Ctrl-D, so that an

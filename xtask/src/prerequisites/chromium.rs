@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use super::Unmet;
+use super::UnmetPrerequisite;
 use super::apt::Packages;
 use crate::process;
 
@@ -22,17 +22,17 @@ pub fn program() -> Result<PathBuf> {
     named.filter(works).or_else(find_on_path).context("no Chromium on the PATH")
 }
 
-pub(super) fn satisfy(packages: &Packages) -> Result<(), Unmet> {
+pub(super) fn satisfy(packages: &Packages) -> Result<(), UnmetPrerequisite> {
     if program().is_ok() {
         return Ok(());
     }
     let remedy = format!("{}, or set its path in {VARIABLE}", packages.install_hint("Chromium", &PACKAGES));
     if !packages.may_install() {
-        return Err(Unmet { reason: "no Chromium on the PATH".into(), remedy });
+        return Err(UnmetPrerequisite { reason: "no Chromium on the PATH".into(), remedy });
     }
     match packages.install(&PACKAGES).and_then(|()| program()) {
         Ok(_) => Ok(()),
-        Err(error) => Err(Unmet { reason: format!("Chromium cannot be installed: {error:#}"), remedy }),
+        Err(error) => Err(UnmetPrerequisite { reason: format!("Chromium cannot be installed: {error:#}"), remedy }),
     }
 }
 

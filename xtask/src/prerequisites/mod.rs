@@ -68,14 +68,14 @@ pub enum Prerequisite {
 
 /// A prerequisite that is not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unmet {
+pub struct UnmetPrerequisite {
     /// What is missing or too old.
     pub reason: String,
     /// How the user can fix it.
     pub remedy: String,
 }
 
-impl fmt::Display for Unmet {
+impl fmt::Display for UnmetPrerequisite {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{} ({})", self.reason, self.remedy)
     }
@@ -92,7 +92,7 @@ pub fn require(prerequisites: &[Prerequisite]) -> anyhow::Result<()> {
 /// Checks prerequisites, and caches each result for the rest of the run.
 pub struct Checker {
     packages: Packages,
-    known: RefCell<BTreeMap<Prerequisite, Result<(), Unmet>>>,
+    known: RefCell<BTreeMap<Prerequisite, Result<(), UnmetPrerequisite>>>,
 }
 
 impl Checker {
@@ -101,11 +101,11 @@ impl Checker {
     }
 
     /// Installs missing prerequisites if possible, and returns the first one that remains unmet.
-    pub fn satisfy(&self, prerequisites: &[Prerequisite]) -> Result<(), Unmet> {
+    pub fn satisfy(&self, prerequisites: &[Prerequisite]) -> Result<(), UnmetPrerequisite> {
         prerequisites.iter().try_for_each(|prerequisite| self.satisfy_one(*prerequisite))
     }
 
-    fn satisfy_one(&self, prerequisite: Prerequisite) -> Result<(), Unmet> {
+    fn satisfy_one(&self, prerequisite: Prerequisite) -> Result<(), UnmetPrerequisite> {
         if let Some(known) = self.known.borrow().get(&prerequisite) {
             return known.clone();
         }
@@ -114,7 +114,10 @@ impl Checker {
             Prerequisite::Namespaces => namespaces::satisfy(&self.packages),
             Prerequisite::RealNodes => real_nodes::satisfy(&self.packages),
             Prerequisite::Chromium => chromium::satisfy(&self.packages),
-            _ => PROGRAMS.iter().filter(|program| program.prerequisite == prerequisite).try_for_each(|item| item.satisfy(&self.packages)),
+            _ => PROGRAMS
+                .iter()
+                .filter(|program| program.prerequisite == prerequisite)
+                .try_for_each(|item| item.satisfy(&self.packages)),
         };
         self.known.borrow_mut().insert(prerequisite, detected.clone());
         detected
@@ -141,7 +144,7 @@ fn decide(detected: Option<Version>, min_version: Version, offered: impl FnOnce(
 }
 
 impl Requirement {
-    fn satisfy(&self, packages: &Packages) -> Result<(), Unmet> {
+    fn satisfy(&self, packages: &Packages) -> Result<(), UnmetPrerequisite> {
         let detected = self.find();
         match decide(detected, self.min_version, || self.offered(packages)) {
             Decision::Use => Ok(()),
@@ -150,9 +153,9 @@ impl Requirement {
         }
     }
 
-    fn install(&self, packages: &Packages) -> Result<(), Unmet> {
+    fn install(&self, packages: &Packages) -> Result<(), UnmetPrerequisite> {
         let remedy = packages.install_hint(self.name, self.packages);
-        packages.install(self.packages).map_err(|error| Unmet { reason: format!("{error:#}"), remedy })?;
+        packages.install(self.packages).map_err(|error| UnmetPrerequisite { reason: format!("{error:#}"), remedy })?;
         let detected = self.find();
         let met = detected.is_some_and(|version| version >= self.min_version);
         if met { Ok(()) } else { Err(self.unmet(detected, packages)) }
@@ -172,7 +175,7 @@ impl Requirement {
         if packages.may_install() { packages.candidate(self.packages[0]) } else { None }
     }
 
-    fn unmet(&self, detected: Option<Version>, packages: &Packages) -> Unmet {
+    fn unmet(&self, detected: Option<Version>, packages: &Packages) -> UnmetPrerequisite {
         let required = match self.min_version {
             Version(0, 0) => self.name.to_owned(),
             min_version => format!("{} {min_version} or later", self.name),
@@ -185,7 +188,7 @@ impl Requirement {
             None if !packages.may_install() => packages.install_hint(&required, self.packages),
             _ => format!("install {required} and put it on the PATH"),
         };
-        Unmet { reason, remedy }
+        UnmetPrerequisite { reason, remedy }
     }
 }
 

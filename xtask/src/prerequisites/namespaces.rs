@@ -4,7 +4,7 @@ use std::process::{Command, Stdio};
 
 use super::apt::Packages;
 use super::version::Version;
-use super::{Unmet, Prerequisite, Requirement};
+use super::{Prerequisite, Requirement, UnmetPrerequisite};
 
 /// The programs that create and configure namespaces.
 const PROGRAMS: Requirement = Requirement {
@@ -27,7 +27,7 @@ const PROGRAMS: Requirement = Requirement {
 const PROBE: &str = "ip link add trial type bridge && nft add table ip trial";
 
 /// Checks that this process can create namespaces, and installs the programs for it.
-pub fn satisfy(packages: &Packages) -> Result<(), Unmet> {
+pub fn satisfy(packages: &Packages) -> Result<(), UnmetPrerequisite> {
     let run_as_root = "run it as root on Linux, in a container with `--privileged`";
     if !cfg!(target_os = "linux") {
         return Err(unmet("no namespaces: this is not Linux", run_as_root));
@@ -49,6 +49,6 @@ pub fn satisfy(packages: &Packages) -> Result<(), Unmet> {
     }
 }
 
-fn unmet(reason: &str, remedy: &str) -> Unmet {
-    Unmet { reason: reason.to_owned(), remedy: remedy.to_owned() }
+fn unmet(reason: &str, remedy: &str) -> UnmetPrerequisite {
+    UnmetPrerequisite { reason: reason.to_owned(), remedy: remedy.to_owned() }
 }

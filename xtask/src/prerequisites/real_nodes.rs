@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use super::Unmet;
+use super::UnmetPrerequisite;
 use super::apt::Packages;
 use crate::process;
 
@@ -11,8 +11,9 @@ use crate::process;
 const PROBE: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
                      mount -t overlay -o lowerdir=l,upperdir=u,workdir=w overlay m";
 
-pub fn satisfy(packages: &Packages) -> Result<(), Unmet> {
-    let unmet = |reason: &str, remedy: &str| Err(Unmet { reason: reason.to_owned(), remedy: remedy.to_owned() });
+pub fn satisfy(packages: &Packages) -> Result<(), UnmetPrerequisite> {
+    let unmet =
+        |reason: &str, remedy: &str| Err(UnmetPrerequisite { reason: reason.to_owned(), remedy: remedy.to_owned() });
     if !process::is_available("micromamba") {
         return unmet(
             "no micromamba, which downloads the kubelet and JDK 8",

@@ -6,14 +6,14 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::Unmet;
+use super::UnmetPrerequisite;
 use crate::process;
 
 /// The targets that the project builds for, in addition to the host.
 pub const TARGETS: [&str; 2] = ["wasm32-unknown-unknown", "wasm32-wasip1"];
 
 /// Installs missing targets and components, if rustup is available.
-pub fn satisfy() -> Result<(), Unmet> {
+pub fn satisfy() -> Result<(), UnmetPrerequisite> {
     if missing().is_empty() {
         return Ok(());
     }
@@ -27,8 +27,11 @@ pub fn satisfy() -> Result<(), Unmet> {
     if missing.is_empty() { Ok(()) } else { Err(unmet(format!("the Rust toolchain lacks {}", missing.join(", ")))) }
 }
 
-fn unmet(reason: String) -> Unmet {
-    Unmet { reason, remedy: "install rustup, then run `rustup toolchain install` in the project's root".into() }
+fn unmet(reason: String) -> UnmetPrerequisite {
+    UnmetPrerequisite {
+        reason,
+        remedy: "install rustup, then run `rustup toolchain install` in the project's root".into(),
+    }
 }
 
 fn missing() -> Vec<&'static str> {

@@ -14,7 +14,7 @@ use anyhow::{Result, bail};
 use crate::bench::measure::cpu_of_children;
 use crate::prerequisites::Checker;
 use steps::{STEPS, Step, Suite};
-use summary::{StepResult, Outcome, Summary};
+use summary::{Outcome, StepResult, Summary};
 
 /// Runs the steps of `cargo xtask test`, or those that the arguments name.
 pub fn test(args: &[String]) -> Result<()> {
@@ -38,9 +38,11 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     }
     let checker = Checker::new();
     // Install all prerequisites before prefetching starts: two processes cannot install packages concurrently.
-    let steps: Vec<_> = select_steps(suites, args)?.into_iter().map(|step| (step, checker.satisfy(step.prerequisites).err())).collect();
-    let prefetch =
-        start_prefetch(steps.iter().filter(|(_, unmet)| unmet.is_none()).filter_map(|(step, _)| step.prefetch).collect());
+    let steps: Vec<_> =
+        select_steps(suites, args)?.into_iter().map(|step| (step, checker.satisfy(step.prerequisites).err())).collect();
+    let prefetch = start_prefetch(
+        steps.iter().filter(|(_, unmet)| unmet.is_none()).filter_map(|(step, _)| step.prefetch).collect(),
+    );
     let mut summary = Summary::default();
     let count = steps.len();
     for (number, (step, unmet)) in steps.into_iter().enumerate() {

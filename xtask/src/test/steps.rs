@@ -12,7 +12,7 @@ use crate::prerequisites::Prerequisite::{
     self, CCompiler, Go, Gpg, Jdk, Maven, Namespaces, Node, Npm, Python, RustToolchain, ShellCheck,
 };
 use crate::support::npm;
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 use crate::tools::go_oracle::{self, Goldens};
 use crate::{codegen, differential, dist, e2e, launcher, process, tools, web};
 
@@ -56,7 +56,7 @@ pub const STEPS: &[Step] = &[
     step("codegen", Test, "the generated files are up to date", RUST, || codegen::run(&["--check".to_owned()])),
     step("rmq", Test, "rules, manifests, YAML, Corefiles and the command line: `cargo test` of rmq itself", RUST, rust::test),
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
-        .prefetch(|| go::ensure_installed("helm", go::HELM[1], Compiler::Unoptimised).map(drop)),
+        .prefetch(|| go::ensure_installed("helm", go::HELM[1], BuildMode::Unoptimised).map(drop)),
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::wasm),
     step("tour", Test, "the web UI works in a browser, from the initial questions to the download", web::CHECK_PREREQUISITES, web::tour)
         .prefetch(npm::install),

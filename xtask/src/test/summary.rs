@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::prerequisites::Unmet;
+use crate::prerequisites::UnmetPrerequisite;
 
 /// The outcome of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub enum Outcome {
     /// A check failed, or the step could not complete.
     Failed(String),
     /// A prerequisite is missing.
-    Skipped(Unmet),
+    Skipped(UnmetPrerequisite),
 }
 
 /// The result of one step.
@@ -84,7 +84,7 @@ mod tests {
     }
 
     fn skipped() -> Outcome {
-        Outcome::Skipped(Unmet { reason: "no Go 1.26 or later".into(), remedy: "install it".into() })
+        Outcome::Skipped(UnmetPrerequisite { reason: "no Go 1.26 or later".into(), remedy: "install it".into() })
     }
 
     #[test]

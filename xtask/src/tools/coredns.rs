@@ -41,7 +41,10 @@ fn sources() -> Result<PathBuf> {
     go.args(["list", "-m", "-f", "{{.Version}} {{.Dir}}", MODULE]).current_dir(kubernetes::sources());
     let printed = String::from_utf8(process::output(&mut go)?)?;
     let (version, dir) = printed.trim().split_once(' ').context("`go list` printed no directory")?;
-    ensure!(version.starts_with(&format!("v{VERSION}.")), "the plugin list is for CoreDNS {VERSION}, but go.mod pins {version}");
+    ensure!(
+        version.starts_with(&format!("v{VERSION}.")),
+        "the plugin list is for CoreDNS {VERSION}, but go.mod pins {version}"
+    );
     Ok(dir.into())
 }
 

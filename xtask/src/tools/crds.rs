@@ -39,7 +39,9 @@ impl CrdSource {
         process::step(&format!("go mod download {}", self.module), || {
             let from = go::module(self.module)?.join(self.dir);
             self.files.iter().try_for_each(|file| {
-                std::fs::copy(from.join(file), into.join(file)).with_context(|| format!("the module has no {file}")).map(drop)
+                std::fs::copy(from.join(file), into.join(file))
+                    .with_context(|| format!("the module has no {file}"))
+                    .map(drop)
             })
         })
     }

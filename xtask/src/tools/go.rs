@@ -19,14 +19,14 @@ pub const UNOPTIMISED: &str = "-gcflags=all=-N -l -dwarf=false";
 
 /// How a Go program is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Compiler {
+pub enum BuildMode {
     /// Optimised, as users have it. Benchmarks must use this mode.
     Default,
     /// Unoptimised: compiles faster, but runs slower.
     Unoptimised,
 }
 
-impl Compiler {
+impl BuildMode {
     fn name(self) -> &'static str {
         match self {
             Self::Default => "default compiler flags",
@@ -58,27 +58,30 @@ pub fn module(module: &str) -> Result<PathBuf> {
     // Run outside any module, with the installed toolchain: nothing is compiled.
     go.args(["mod", "download", "-json", module]).current_dir(cache::root()?).env("GOTOOLCHAIN", "local");
     let metadata: serde_json::Value = serde_json::from_slice(&process::output(&mut go)?)?;
-    metadata["Dir"].as_str().map(PathBuf::from).with_context(|| format!("`go mod download` reported no directory: {metadata}"))
+    metadata["Dir"]
+        .as_str()
+        .map(PathBuf::from)
+        .with_context(|| format!("`go mod download` reported no directory: {metadata}"))
 }
 
 /// Runs `go install` for a pinned package unless it is cached, and returns the path of the executable.
-pub fn ensure_installed(program: &str, module: &str, compiler: Compiler) -> Result<PathBuf> {
+pub fn ensure_installed(program: &str, module: &str, mode: BuildMode) -> Result<PathBuf> {
     let go = version()?;
-    let dir = cache::keyed(program, &[module, compiler.name(), &go], |dir| {
+    let dir = cache::keyed(program, &[module, mode.name(), &go], |dir| {
         let title = format!("go install {module}");
-        process::step(&title, || process::run_long(module, &mut install(module, compiler, dir)))
+        process::step(&title, || process::run_long(module, &mut install(module, mode, dir)))
     })?;
     Ok(dir.join(program))
 }
 
-fn install(module: &str, compiler: Compiler, dir: &Path) -> Command {
-    let mut go = match compiler {
-        Compiler::Unoptimised => reproducible("install"),
-        Compiler::Default => Command::new("go"),
+fn install(module: &str, mode: BuildMode, dir: &Path) -> Command {
+    let mut go = match mode {
+        BuildMode::Unoptimised => reproducible("install"),
+        BuildMode::Default => Command::new("go"),
     };
-    match compiler {
-        Compiler::Unoptimised => go.args([UNOPTIMISED, "-ldflags=-s -w"]),
-        Compiler::Default => go.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED"),
+    match mode {
+        BuildMode::Unoptimised => go.args([UNOPTIMISED, "-ldflags=-s -w"]),
+        BuildMode::Default => go.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED"),
     };
     go.arg(module).env("GOBIN", dir);
     go

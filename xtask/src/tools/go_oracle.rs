@@ -59,7 +59,11 @@ pub fn check(goldens: Goldens) -> Result<()> {
 }
 
 /// Checks or updates the expected results in a casebook file. Returns the names of the cases that are stale.
-fn check_cases(path: &Path, answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>, goldens: Goldens) -> Result<Vec<String>> {
+fn check_cases(
+    path: &Path,
+    answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>,
+    goldens: Goldens,
+) -> Result<Vec<String>> {
     let mut cases = casebook::read(path)?;
     let answers = answers(&cases.iter().map(|case| case.text.as_str()).collect::<Vec<_>>())?;
     let mut stale = Vec::new();

@@ -3,6 +3,7 @@
 pub mod argo_cd;
 pub mod clients;
 pub mod coredns;
+pub mod crds;
 pub mod go;
 pub mod go_oracle;
 pub mod kubernetes;
@@ -10,14 +11,13 @@ pub mod nodes;
 pub mod prometheus;
 pub mod rocketmq;
 pub mod scripts;
-pub mod crds;
 
 use anyhow::{Result, bail};
 use common::maven;
 
 use crate::prerequisites::{self, Prerequisite};
 use crate::process;
-use go::Compiler;
+use go::BuildMode;
 
 /// Builds or downloads the tools. With `pin`, regenerates the control plane's go.mod and go.sum instead.
 pub fn run(args: &[String]) -> Result<()> {
@@ -47,7 +47,7 @@ pub fn build() -> Result<()> {
     for (program, module) in
         [("helm", go::HELM[0]), ("helm", go::HELM[1]), ("kustomize", go::KUSTOMIZE), ("kubeconform", go::KUBECONFORM)]
     {
-        go::ensure_installed(program, module, Compiler::Unoptimised)?;
+        go::ensure_installed(program, module, BuildMode::Unoptimised)?;
     }
     Ok(())
 }

@@ -185,7 +185,8 @@ pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<
     let read = run_reader(version, role, files, &injected);
     std::fs::remove_file(&injected)?;
     let (injected_findings, findings) = read?.into_iter().partition(|finding: &Finding| finding.file == injected);
-    check_injected(injected_findings).with_context(|| format!("the config reader of {version} misses injected faults"))?;
+    check_injected(injected_findings)
+        .with_context(|| format!("the config reader of {version} misses injected faults"))?;
     for file in files {
         ensure!(findings.iter().any(|finding| finding.file == *file), "{} has no keys", file.display());
     }
@@ -195,7 +196,7 @@ pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<
 fn run_reader(version: &str, role: &str, files: &[PathBuf], injected: &Path) -> Result<Vec<Finding>> {
     let mut java = Release::find(version)?.java("ConfigReader", &[])?;
     let output = process::output(java.arg(role).args(files).arg(injected))?;
-    String::from_utf8(output)?.lines().map(finding).collect()
+    String::from_utf8(output)?.lines().map(parse_finding).collect()
 }
 
 fn parse_finding(line: &str) -> Result<Finding> {
@@ -212,7 +213,8 @@ fn parse_finding(line: &str) -> Result<Finding> {
 }
 
 /// Keys that every role has: a valid one, an unknown one, a number with a trailing space, and a misspelt boolean.
-const INJECTED_FAULTS: &str = "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
+const INJECTED_FAULTS: &str =
+    "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 
 fn check_injected(findings: Vec<Finding>) -> Result<()> {
     let mut seen: Vec<(String, Verdict)> = findings.into_iter().map(|finding| (finding.key, finding.verdict)).collect();
@@ -243,7 +245,10 @@ pub fn check_time_zones() -> Result<()> {
     let names = std::fs::read_to_string(process::project_root().join("src/values/schema/format/timezones.txt"))?;
     let mut java = Release::find("4.9.7")?.java("TimeZones", &[])?;
     let unknown = String::from_utf8(process::output(java.arg("Asia/Beijing").args(names.lines()))?)?;
-    ensure!(unknown == "Asia/Beijing\n", "Java does not know these time zones, or knows the injected invalid one: {unknown:?}");
+    ensure!(
+        unknown == "Asia/Beijing\n",
+        "Java does not know these time zones, or knows the injected invalid one: {unknown:?}"
+    );
     Ok(())
 }
 

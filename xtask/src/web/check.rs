@@ -12,10 +12,22 @@ use crate::tools::argo_cd;
 use crate::{dist, e2e, process};
 
 /// The prerequisites of the browser tests in Chromium.
-pub const PREREQUISITES: &[Prerequisite] = &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm, Prerequisite::Chromium];
+pub const PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::Node,
+    Prerequisite::Npm,
+    Prerequisite::Chromium,
+];
 
 /// The prerequisites of the browser tests in Firefox.
-pub const FIREFOX_PREREQUISITES: &[Prerequisite] = &[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm, Prerequisite::Firefox];
+pub const FIREFOX_PREREQUISITES: &[Prerequisite] = &[
+    Prerequisite::RustToolchain,
+    Prerequisite::CCompiler,
+    Prerequisite::Node,
+    Prerequisite::Npm,
+    Prerequisite::Firefox,
+];
 
 /// The prerequisites of the browser tests, and of the control plane that their downloads are applied to.
 pub const APPLIED_PREREQUISITES: &[Prerequisite] = &[

@@ -9,14 +9,14 @@ use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 
 use crate::prerequisites::{self, Prerequisite};
-use crate::support::build::{self, Exports, BindgenTarget, Profile};
+use crate::support::build::{self, BindgenTarget, Exports, Profile};
 use crate::support::npm;
 use crate::support::wasm_opt::{self, Goal};
 use crate::{cache, process};
 
 pub use check::{
-    APPLIED_PREREQUISITES, FIREFOX_PREREQUISITES, PREREQUISITES as CHECK_PREREQUISITES, run as check, run_applied as check_applied,
-    run_firefox as check_firefox, run_shipped as check_shipped, run_tour as tour,
+    APPLIED_PREREQUISITES, FIREFOX_PREREQUISITES, PREREQUISITES as CHECK_PREREQUISITES, run as check,
+    run_applied as check_applied, run_firefox as check_firefox, run_shipped as check_shipped, run_tour as tour,
 };
 
 /// The paths of a built web UI.
@@ -30,7 +30,12 @@ pub struct Page {
 
 /// Builds the web UI, or starts the development server.
 pub fn run(args: &[String]) -> Result<()> {
-    prerequisites::require(&[Prerequisite::RustToolchain, Prerequisite::CCompiler, Prerequisite::Node, Prerequisite::Npm])?;
+    prerequisites::require(&[
+        Prerequisite::RustToolchain,
+        Prerequisite::CCompiler,
+        Prerequisite::Node,
+        Prerequisite::Npm,
+    ])?;
     match args {
         [] => build(Profile::Release).map(|page| report(&page)),
         [flag] if flag == "dist" => build(Profile::Dist).map(|page| report(&page)),

@@ -64,5 +64,5 @@ fn visit(dir: &Path, newest: &mut Option<SystemTime>) -> Result<()> {
 }
 
 fn rebuild() -> Result<()> {
-    super::rebuild(Profile::Release, &super::modules(Profile::Release)?)
+    super::write_bindings(Profile::Release, &super::build_modules(Profile::Release)?)
 }

@@ -13,7 +13,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 
 use crate::layout::MODULE;
 
-/// What is installed.
+/// The built files to install.
 pub struct Plugins {
     pub launcher: PathBuf,
     /// The module, compiled to machine code.

@@ -37,13 +37,13 @@ fn compiler(machine: &str) -> Result<Engine> {
 
 fn target_triple(machine: &str) -> Result<String> {
     let (arch, os) = machine.split_once('-').with_context(|| format!("`{machine}` is not of the form ARCH-OS"))?;
-    let platform = match os {
+    let vendor_and_os = match os {
         "linux" => "unknown-linux-gnu",
         "macos" => "apple-darwin",
         "windows" => "pc-windows-msvc",
         other => other,
     };
-    Ok(format!("{arch}-{platform}"))
+    Ok(format!("{arch}-{vendor_and_os}"))
 }
 
 /// Returns the cache key of the output: the module, the compiler and its settings, and the footer's fields.

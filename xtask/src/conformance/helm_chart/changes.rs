@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result, anyhow, ensure};
 
-use super::helm::{Helm, Fixture};
+use super::helm::{Fixture, Helm};
 use crate::process;
 
 /// The arguments that change one value, and whether `rmq` rejects them.

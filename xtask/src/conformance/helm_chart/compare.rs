@@ -10,14 +10,15 @@ use serde_json::{Value, json};
 /// The standard Helm labels, which the chart adds to every object.
 const HELM_LABELS: [&str; 2] = ["app.kubernetes.io/managed-by", "helm.sh/chart"];
 
-/// The annotation that stops `helm uninstall` from deleting a PersistentVolume that a PVC still uses.
+/// The annotation that stops `helm uninstall` from deleting a `PersistentVolume` that a PVC still uses.
 const POLICY: &str = "helm.sh/resource-policy";
 
 /// Parses multi-document YAML into objects, skipping empty documents.
 pub fn read(stream: &str) -> Result<Vec<Value>> {
     let mut sources = Sources::new();
     let source = sources.add("helm", stream);
-    let documents = documents::split(source, stream).map_err(|found| anyhow!("invalid multi-document YAML: {found:?}"))?;
+    let documents =
+        documents::split(source, stream).map_err(|found| anyhow!("invalid multi-document YAML: {found:?}"))?;
     let mut objects = Vec::new();
     for document in &documents {
         let node = document.read().map_err(|found| anyhow!("invalid YAML: {found:?}\n{}", document.content()))?;
@@ -35,7 +36,8 @@ pub fn ensure_same(expected: &[Value], printed: &[Value]) -> Result<()> {
     for (name, expected) in expected {
         let printed = printed.get(&name).context("an object is missing")?;
         ensure_helm_metadata(printed).with_context(|| name.clone())?;
-        ensure_equal(&without_helm_metadata(&expected), &without_helm_metadata(printed)).with_context(|| name.clone())?;
+        ensure_equal(&without_helm_metadata(&expected), &without_helm_metadata(printed))
+            .with_context(|| name.clone())?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::helm::{Helm, Fixture, copy_dir};
+use super::helm::{Fixture, Helm, copy_dir};
 use crate::process;
 
 /// Each page, and the minimum number of `helm template` commands on it.

@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::support::build::{self, Profile};
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 use crate::{dist, process};
 
 /// The name of the post-renderer plugin. Helm 4 takes a plugin name instead of a path.
@@ -96,7 +96,7 @@ impl Helm {
         Ok(Self {
             name: "helm-3",
             shows_errors: true,
-            program: go::ensure_installed("helm", go::HELM[0], Compiler::Unoptimised)?,
+            program: go::ensure_installed("helm", go::HELM[0], BuildMode::Unoptimised)?,
             home: dir.join("helm-3"),
             rmq: rmq.to_owned(),
             post_renderer: post_renderer.to_vec(),
@@ -108,7 +108,7 @@ impl Helm {
         let helm = Self {
             name: "helm-4",
             shows_errors: false,
-            program: go::ensure_installed("helm", go::HELM[1], Compiler::Unoptimised)?,
+            program: go::ensure_installed("helm", go::HELM[1], BuildMode::Unoptimised)?,
             home: dir.join("helm-4"),
             rmq: rmq.to_owned(),
             post_renderer: ["--post-renderer", PLUGIN].map(str::to_owned).to_vec(),
@@ -143,7 +143,12 @@ impl Helm {
     /// Fails unless the chart passes `helm lint --strict`.
     pub fn lint(&self, chart: &Path) -> Result<()> {
         let output = self.call(&["lint".to_owned(), "--strict".to_owned(), chart.display().to_string()], None)?;
-        ensure!(output.status.success(), "helm lint: {}{}", String::from_utf8_lossy(&output.stdout), stderr_text(&output));
+        ensure!(
+            output.status.success(),
+            "helm lint: {}{}",
+            String::from_utf8_lossy(&output.stdout),
+            stderr_text(&output)
+        );
         Ok(())
     }
 

@@ -2,10 +2,10 @@
 //!
 //! No cluster is involved. The e2e scenarios `helm` and `helm-boot` test the chart against an API server.
 
-mod compare;
 mod changes;
-mod helm;
+mod compare;
 mod docs;
+mod helm;
 mod parent;
 
 use std::path::{Path, PathBuf};
@@ -14,7 +14,7 @@ use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
 use crate::process;
-use helm::{Helm, Fixture};
+use helm::{Fixture, Helm};
 
 /// The name and the namespace of every release here.
 const RELEASE: (&str, &str) = ("orders", "mq");
@@ -99,7 +99,10 @@ fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
     ensure!(kinds == ["InstallWithRmqPostRenderer", "RocketMQCluster", "Job"], "without post-renderer: {kinds:?}");
     let (objects, hooks) = render_release(helm, chart, &[])?;
     let is_ours = |object: &&Value| object["apiVersion"].as_str().is_some_and(|group| group.starts_with("rmq.dev/"));
-    ensure!(!objects.iter().chain(&hooks).any(|object| is_ours(&object)), "an rmq.dev object remains after post-rendering");
+    ensure!(
+        !objects.iter().chain(&hooks).any(|object| is_ours(&object)),
+        "an rmq.dev object remains after post-rendering"
+    );
     Ok(())
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::helm::{Helm, Fixture, copy_dir};
+use super::helm::{Fixture, Helm, copy_dir};
 use super::{RELEASE, compare};
 
 const CHART: &str = "\
@@ -41,7 +41,10 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let clusters = [("orders-events", 1), ("audit-log", 2)];
     for (name, groups) in clusters {
         let brokers = |entry: &&String| entry.starts_with(&format!("StatefulSet/{name}-broker"));
-        ensure!(names.iter().filter(brokers).count() == groups, "{name} has the wrong number of broker groups: {names:?}");
+        ensure!(
+            names.iter().filter(brokers).count() == groups,
+            "{name} has the wrong number of broker groups: {names:?}"
+        );
         ensure!(names.contains(&format!("Job/{name}-smoke-test")), "{name} has no test: {names:?}");
     }
     ensure!(names.contains(&"ConfigMap/shop".to_owned()) && names.contains(&"Pod/shop-test".to_owned()), "{names:?}");
@@ -49,7 +52,10 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let single =
         compare::read(&helm.template(&chart, RELEASE, &["--set".to_owned(), "audit.enabled=false".to_owned()])?)?;
     let text = serde_json::to_string(&single)?;
-    ensure!(text.contains("orders-events-broker") && !text.contains("audit-log"), "the subchart's condition is ignored");
+    ensure!(
+        text.contains("orders-events-broker") && !text.contains("audit-log"),
+        "the subchart's condition is ignored"
+    );
     Ok(())
 }
 

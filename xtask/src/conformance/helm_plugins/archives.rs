@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Captured, Helm, Version, dir};
+use super::home::{CommandResult, Helm, Version, dir};
 use super::{Fixture, URL, wasm};
 use crate::support::build;
 use crate::{dist, process};
@@ -75,8 +75,12 @@ fn check_krew(fixture: &Fixture) -> Result<()> {
     ensure!(!manifest.contains(['{', '}']), "the manifest has an unfilled placeholder:\n{manifest}");
     let program = unpacked(&archive, "unpacked-kubectl")?.join("kubectl-rmq");
     let mut command = Command::new(program);
-    let actual = Captured::from_command(command.args(["render", "-n", "mq"]).env_clear())?.success("kubectl-rmq render")?;
-    ensure!(actual == fixture.rmq(&["render", "-n", "mq"], None)?.success("rmq render")?, "kubectl-rmq differs from rmq");
+    let actual =
+        CommandResult::from_command(command.args(["render", "-n", "mq"]).env_clear())?.success("kubectl-rmq render")?;
+    ensure!(
+        actual == fixture.rmq(&["render", "-n", "mq"], None)?.success("rmq render")?,
+        "kubectl-rmq differs from rmq"
+    );
     Ok(())
 }
 

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Captured, Helm, VERSIONS, Version, rust_environment};
+use super::home::{CommandResult, Helm, VERSIONS, Version, rust_environment};
 use crate::process;
 use crate::support::build;
 
@@ -23,9 +23,13 @@ pub fn check_without_cargo(version: Version) -> Result<()> {
     std::fs::create_dir_all(&path)?;
     symlink(process::find("sh").context("no sh")?, path.join("sh"))?;
     let helm = helm.with_path(path);
-    let captured = helm.install(&checkout, &[])?;
-    captured.failure(1, "there is no cargo to build it", "a checkout without cargo")?;
-    ensure!(captured.stderr.contains("helm plugin uninstall rmq"), "the error does not say how to recover:\n{}", captured.stderr);
+    let result = helm.install(&checkout, &[])?;
+    result.failure(1, "there is no cargo to build it", "a checkout without cargo")?;
+    ensure!(
+        result.stderr.contains("helm plugin uninstall rmq"),
+        "the error does not say how to recover:\n{}",
+        result.stderr
+    );
     helm.call(&["plugin", "uninstall", "rmq"])?.success("the suggested uninstall command").map(drop)
 }
 
@@ -88,7 +92,8 @@ impl<'a> Source<'a> {
         let home = self.scratch.join("home");
         build::recreate_dir(&home)?;
         self.run(Command::new("sh").env("HOME", &home).env("CARGO_INSTALL_ROOT", home.join(".rmq")), line, &home)?;
-        let output = Captured::from_command(Command::new(home.join(".rmq/bin/rmq")).arg("version"))?.success("rmq version")?;
+        let output = CommandResult::from_command(Command::new(home.join(".rmq/bin/rmq")).arg("version"))?
+            .success("rmq version")?;
         ensure!(output.ends_with("Runtime: native\n"), "{output}");
         Ok(())
     }
@@ -112,6 +117,6 @@ impl<'a> Source<'a> {
     fn run(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
         shell.envs(rust_environment()).env("RMQ_URL", &self.url).env("RMQ_COMMIT", &self.commit);
         shell.env("CARGO_TARGET_DIR", build::target().join("from-git")).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");
-        Captured::from_command(shell.args(["-e", "-c", line]).current_dir(directory))?.success(line)
+        CommandResult::from_command(shell.args(["-e", "-c", line]).current_dir(directory))?.success(line)
     }
 }

@@ -5,13 +5,13 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Captured, Helm, Version};
+use super::home::{CommandResult, Helm, Version};
 use super::{Fixture, archives::PLUGINS};
 use crate::{dist, process};
 
 const PAGE: &str = "docs/helm-plugins.md";
 /// The platform in the documented archive names.
-const SYSTEM: &str = "linux-amd64";
+const PLATFORM: &str = "linux-amd64";
 
 /// Runs the code blocks of each section with the Helm version in its heading.
 pub fn check(fixture: &Fixture) -> Result<()> {
@@ -37,7 +37,7 @@ fn check_archive_names(page: &str) -> Result<()> {
     for name in page.split(is_end).filter(|word| word.contains(".tgz")) {
         let is_built = PLUGINS.iter().any(|plugin| {
             let rest = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION));
-            rest == Some(".tgz") || rest == Some(&format!("-{SYSTEM}.tgz"))
+            rest == Some(".tgz") || rest == Some(&format!("-{PLATFORM}.tgz"))
         });
         ensure!(is_built, "{PAGE} names `{name}`, which this version does not build");
     }
@@ -53,7 +53,7 @@ fn prepare(fixture: &Fixture, helm: &Helm) -> Result<()> {
         let archive = fixture.artifacts.archive(plugin)?;
         let name = archive.file_name().and_then(|name| name.to_str()).context("no name")?;
         let platform = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION)).unwrap_or_default();
-        let suffix = if platform == ".tgz" { ".tgz".to_owned() } else { format!("-{SYSTEM}.tgz") };
+        let suffix = if platform == ".tgz" { ".tgz".to_owned() } else { format!("-{PLATFORM}.tgz") };
         symlink(&archive, dir.join(format!("{plugin}-{}{suffix}", dist::VERSION)))?;
     }
     let root = process::project_root();
@@ -68,8 +68,9 @@ fn run(fixture: &Fixture, helm: &Helm, block: &str) -> Result<()> {
     let mut shell = helm.run(Path::new("sh"));
     let path = std::env::join_paths([dir.join("bin"), "/usr/bin".into(), "/bin".into()])?;
     shell.args(["-e", "-c", block]).env("PATH", path).current_dir(&dir);
-    let text = Captured::from_command(&mut shell)?.success(block)?;
-    let native = fixture.rmq(&["render", "-n", "mq", "-f", "examples/three-nodes.yaml"], None)?.success("rmq render")?;
+    let text = CommandResult::from_command(&mut shell)?.success(block)?;
+    let native =
+        fixture.rmq(&["render", "-n", "mq", "-f", "examples/three-nodes.yaml"], None)?.success("rmq render")?;
     let is_rendered = !block.contains("values.yaml") || text.contains(&native);
     ensure!(is_rendered && text.contains("kind: StatefulSet"), "the cluster is missing:\n{block}\n{text}");
     Ok(())

@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::process;
 use crate::support::build;
-use crate::tools::go::{self, Compiler};
+use crate::tools::go::{self, BuildMode};
 
 /// A major version of Helm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub struct Helm {
 
 /// The exit code and output of a command.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Captured {
+pub struct CommandResult {
     /// `None` if a signal terminated the process.
     pub code: Option<i32>,
     pub stdout: Vec<u8>,
@@ -43,7 +43,7 @@ impl Helm {
         let module = go::HELM[usize::from(version == Version::Four)];
         let home = dir().join(format!("{version:?}-{name}").to_lowercase());
         build::recreate_dir(&home)?;
-        Ok(Self { version, program: go::ensure_installed("helm", module, Compiler::Unoptimised)?, home, path: None })
+        Ok(Self { version, program: go::ensure_installed("helm", module, BuildMode::Unoptimised)?, home, path: None })
     }
 
     /// Restricts the PATH to this directory.
@@ -101,18 +101,18 @@ impl Helm {
     }
 
     /// Runs Helm with these arguments.
-    pub fn call(&self, args: &[&str]) -> Result<Captured> {
-        Captured::from_command(&mut self.command(args))
+    pub fn call(&self, args: &[&str]) -> Result<CommandResult> {
+        CommandResult::from_command(&mut self.command(args))
     }
 
     /// Runs Helm with a file as stdin.
-    pub fn read(&self, args: &[&str], stdin: &Path) -> Result<Captured> {
+    pub fn read(&self, args: &[&str], stdin: &Path) -> Result<CommandResult> {
         let file = File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
-        Captured::from_command(self.command(args).stdin(file))
+        CommandResult::from_command(self.command(args).stdin(file))
     }
 
     /// Installs a plugin from a directory or an archive.
-    pub fn install(&self, source: &Path, flags: &[&str]) -> Result<Captured> {
+    pub fn install(&self, source: &Path, flags: &[&str]) -> Result<CommandResult> {
         let source = source.to_str().context("a path is not valid UTF-8")?;
         self.call(&[&["plugin", "install", source], flags].concat())
     }
@@ -135,7 +135,7 @@ pub fn dir() -> PathBuf {
     build::target().join("helm-plugins")
 }
 
-impl Captured {
+impl CommandResult {
     /// Runs a command and captures its output.
     pub fn from_command(command: &mut Command) -> Result<Self> {
         let output = command.output().with_context(|| format!("cannot start {command:?}"))?;
@@ -157,7 +157,12 @@ impl Captured {
     /// Fails unless the command exited with `code` and its stderr contains `message`.
     pub fn failure(&self, code: i32, message: &str, description: &str) -> Result<()> {
         let is_expected = self.code == Some(code) && self.stderr.contains(message);
-        ensure!(is_expected, "{description}: expected exit code {code} and {message:?}, found {:?}\n{}", self.code, self.stderr);
+        ensure!(
+            is_expected,
+            "{description}: expected exit code {code} and {message:?}, found {:?}\n{}",
+            self.code,
+            self.stderr
+        );
         Ok(())
     }
 }

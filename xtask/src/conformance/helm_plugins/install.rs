@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Captured, Helm, Version, rust_environment};
+use super::home::{CommandResult, Helm, Version, rust_environment};
 use super::native;
 use crate::process;
 use crate::support::build;
@@ -49,12 +49,12 @@ impl User {
     }
 
     /// Runs a shell command in the checkout, with the given Helm on the PATH.
-    fn shell(&self, helm: &Helm, line: &str) -> Result<Captured> {
+    fn shell(&self, helm: &Helm, line: &str) -> Result<CommandResult> {
         let mut shell = helm.run(Path::new("bash"));
         shell.envs(rust_environment()).env("CARGO_INSTALL_ROOT", self.home.join(".cargo")).env("HOME", &self.home);
         shell.env("HELM_DATA_HOME", self.three.home().join("data"));
         shell.env("PATH", helm.path_with_helm(&[&self.bin(), &self.kubectl])?);
-        Captured::from_command(shell.args(["--norc", "-e", "-c", line]))
+        CommandResult::from_command(shell.args(["--norc", "-e", "-c", line]))
     }
 
     /// Returns the files and links in the home directory and in Helm's plugin directory.

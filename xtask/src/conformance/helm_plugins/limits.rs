@@ -50,7 +50,11 @@ fn check_new_format_in_helm_3(fixture: &Fixture) -> Result<()> {
     failed.failure(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
     let link = helm.plugins().join("rmq-wasm");
     ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/helm-plugins.md says it does");
-    helm.call(&["neighbour"])?.failure(1, "unknown command \"neighbour\"", "plugins beside one in the Helm 4 format")?;
+    helm.call(&["neighbour"])?.failure(
+        1,
+        "unknown command \"neighbour\"",
+        "plugins beside one in the Helm 4 format",
+    )?;
     helm.call(&["plugin", "list"])?.failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
     remove(&link)?;
     helm.call(&["neighbour"])?.success("plugins after the link is removed").map(drop)

@@ -5,12 +5,12 @@
 
 mod archives;
 pub mod checkout;
+mod docs;
 mod guest;
 mod home;
 pub mod install;
 mod limits;
 mod native;
-mod page;
 mod post_renderer;
 mod signed;
 mod wasm;
@@ -25,7 +25,7 @@ use crate::dist::{self, Artifacts};
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::support::platform::Platform;
-use home::{Captured, VERSIONS};
+use home::{CommandResult, VERSIONS};
 
 /// A placeholder for the download URL of the packages.
 const URL: &str = "https://packages.example/rmq";
@@ -58,7 +58,7 @@ fn check(profile: Profile) -> Result<()> {
     process::step("the post-renderer", || post_renderer::check(&fixture))?;
     process::step("archives", || archives::check(&fixture))?;
     process::step("signatures", || signed::check(&fixture))?;
-    process::step("the documented commands", || page::check(&fixture))?;
+    process::step("the documented commands", || docs::check(&fixture))?;
     process::step("a checkout that cannot be built", || {
         VERSIONS.iter().try_for_each(|helm| checkout::check_without_cargo(*helm))
     })?;
@@ -83,13 +83,13 @@ struct Fixture {
 
 impl Fixture {
     /// Runs the native `rmq` without Helm.
-    fn rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<Captured> {
+    fn rmq(&self, args: &[&str], stdin: Option<&Path>) -> Result<CommandResult> {
         let mut command = Command::new(&self.rmq);
         command.args(args).env_clear().current_dir(process::project_root()).stdin(Stdio::null());
         if let Some(stdin) = stdin {
             command.stdin(std::fs::File::open(stdin)?);
         }
-        Captured::from_command(&mut command)
+        CommandResult::from_command(&mut command)
     }
 }
 

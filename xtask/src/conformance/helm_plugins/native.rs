@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use super::Fixture;
-use super::home::{Captured, Helm, Version};
+use super::home::{CommandResult, Helm, Version};
 
 /// An unrelated plugin, in the format that both Helm versions read.
 const NEIGHBOUR: &str = "\
@@ -80,13 +80,13 @@ fn ensure_same(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: Option<&Pat
         None => helm.call(&words)?,
     };
     let stderr = actual.stderr.strip_suffix(HELM_ERROR_LINE).unwrap_or(&actual.stderr).to_owned();
-    let actual = Captured { stderr, ..actual };
+    let actual = CommandResult { stderr, ..actual };
     ensure!(actual == expected, "helm {} differs from rmq: {}", words.join(" "), difference(&expected, &actual));
     Ok(())
 }
 
 /// Describes the first difference between two results.
-pub fn difference(expected: &Captured, actual: &Captured) -> String {
+pub fn difference(expected: &CommandResult, actual: &CommandResult) -> String {
     if expected.code != actual.code {
         return format!("exit code {:?} instead of {:?}\n{}", actual.code, expected.code, actual.stderr);
     }
@@ -123,10 +123,14 @@ fn check_completion(helm: &Helm) -> Result<()> {
         (&["render", "-n", "mq", "-o", "j"], &["json"]),
         (&["completion", "z"], &["zsh"]),
     ] {
-        let captured = helm.call(&[&["__complete", "rmq"], words].concat())?.success("helm __complete")?;
-        let choices = captured.lines().take_while(|line| !line.starts_with(':'));
+        let result = helm.call(&[&["__complete", "rmq"], words].concat())?.success("helm __complete")?;
+        let choices = result.lines().take_while(|line| !line.starts_with(':'));
         let actual: Vec<&str> = choices.filter_map(|line| line.split('\t').next()).collect();
-        ensure!(actual == expected, "helm __complete rmq {} offers {actual:?} instead of {expected:?}", words.join(" "));
+        ensure!(
+            actual == expected,
+            "helm __complete rmq {} offers {actual:?} instead of {expected:?}",
+            words.join(" ")
+        );
     }
     Ok(())
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use anyhow::{Context, Result, ensure};
 
 use super::Fixture;
-use super::home::{Captured, Helm, Version};
+use super::home::{CommandResult, Helm, Version};
 
 /// The Helm arguments that render a chart with a cluster, an unrelated object and a hook.
 pub const CHART: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
@@ -14,7 +14,11 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     let package = fixture.artifacts.package("rmq-post-renderer");
     let four = Helm::new(Version::Four, "post-renderer")?;
     let flags = ["--post-renderer", "rmq-post-renderer"];
-    four.call(&[&CHART[..], &flags].concat())?.failure(1, "Type:postrenderer/v1} not found", "before the plugin is installed")?;
+    four.call(&[&CHART[..], &flags].concat())?.failure(
+        1,
+        "Type:postrenderer/v1} not found",
+        "before the plugin is installed",
+    )?;
     four.install(&package, &[])?.success("install rmq-post-renderer")?;
     four.call(&["rmq-post-renderer"])?.failure(1, "unknown command", "a post-renderer is not a command")?;
     check_expansion(fixture, &four, &flags)?;
@@ -63,7 +67,7 @@ fn objects(manifests: &str) -> BTreeSet<String> {
 fn check_failure(helm: &Helm, flags: &[&str], is_expected: fn(&str) -> bool) -> Result<()> {
     let report = helm.home().join("report.txt");
     let mut command = helm.command(&[&CHART[..], flags, &["--set", "broker.replicas=1"]].concat());
-    let actual = Captured::from_command(command.env("RMQ_REPORT", &report))?;
+    let actual = CommandResult::from_command(command.env("RMQ_REPORT", &report))?;
     let is_failure = actual.code == Some(1) && actual.stdout.is_empty() && is_expected(&actual.stderr);
     ensure!(is_failure, "an invalid cluster: exit code {:?}\n{}", actual.code, actual.stderr);
     let report = std::fs::read_to_string(&report).context("no report")?;

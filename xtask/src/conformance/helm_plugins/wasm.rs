@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Captured, Helm, Version};
+use super::home::{CommandResult, Helm, Version};
 use super::post_renderer::CHART;
 use super::{Fixture, native};
 
@@ -58,12 +58,19 @@ fn ensure_same(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &Path) -> R
     let expected = fixture.rmq(args, Some(stdin))?;
     let actual = helm.read(&[&["rmq-wasm"], args].concat(), stdin)?;
     ensure!(expected.code == Some(0) && !expected.stdout.is_empty(), "rmq {}: {}", args.join(" "), expected.stderr);
-    ensure!(actual == expected, "helm rmq-wasm {} differs from rmq: {}", args.join(" "), native::difference(&expected, &actual));
+    ensure!(
+        actual == expected,
+        "helm rmq-wasm {} differs from rmq: {}",
+        args.join(" "),
+        native::difference(&expected, &actual)
+    );
     Ok(())
 }
 
 fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
-    for (words, expected) in [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")] {
+    for (words, expected) in
+        [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")]
+    {
         let actual = helm.call(&[&["rmq-wasm", "render"], words].concat())?.success("helm rmq-wasm render")?;
         let native = fixture.rmq(&["render", "-n", expected], None)?.success("rmq render")?;
         ensure!(actual == native, "helm rmq-wasm render {} does not put objects into {expected}", words.join(" "));
@@ -80,7 +87,7 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
     ] {
         let native = fixture.rmq(args, None)?;
         ensure!(native.code == Some(2), "rmq {}: {:?}", args.join(" "), native.code);
-        let expected = Captured { code: Some(1), stdout: Vec::new(), stderr: native.stderr + HELM_ERROR_LINE };
+        let expected = CommandResult { code: Some(1), stdout: Vec::new(), stderr: native.stderr + HELM_ERROR_LINE };
         let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
         ensure!(actual == expected, "helm rmq-wasm {}: {}", args.join(" "), native::difference(&expected, &actual));
     }
@@ -94,7 +101,8 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
     ] {
         let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
         actual.failure(1, words, &format!("helm rmq-wasm {}", args.join(" ")))?;
-        let is_complete = actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
+        let is_complete =
+            actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
         ensure!(is_complete, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);
     }
     Ok(())

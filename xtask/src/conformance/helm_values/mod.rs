@@ -3,8 +3,8 @@
 //! tests/tools/helm/cases.yaml has the cases, with hand-written expectations. Each case's directory is kept in
 //! target/helm-values for debugging.
 
-mod outcome;
 mod case;
+mod outcome;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -13,9 +13,9 @@ use anyhow::{Context, Result, anyhow, ensure};
 
 use crate::process;
 use crate::support::build::{self, Profile};
-use crate::tools::go::{self, Compiler};
-use outcome::Outcome;
+use crate::tools::go::{self, BuildMode};
 use case::{Case, Program};
+use outcome::Outcome;
 
 const MIN_CASES: usize = 60;
 
@@ -77,7 +77,9 @@ fn check_case(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<Strin
         let outcome = programs.run_case(program, case, home).with_context(|| program.name())?;
         let difference = case.expected(program)?.difference(&outcome);
         failures.extend(match (difference, case.planted) {
-            (None, true) => Some(format!("the injected fault is not detected in the result of {}: {outcome}", program.name())),
+            (None, true) => {
+                Some(format!("the injected fault is not detected in the result of {}: {outcome}", program.name()))
+            }
             (Some(difference), false) => Some(format!("{}: {difference}", program.name())),
             _ => None,
         });
@@ -87,7 +89,7 @@ fn check_case(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<Strin
 
 impl Programs {
     fn build() -> Result<Self> {
-        let helm = |module| go::ensure_installed("helm", module, Compiler::Unoptimised);
+        let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
         Ok(Self {
             helm: [helm(go::HELM[0])?, helm(go::HELM[1])?],
             rmq: build::native("rmq", Profile::Dev)?,

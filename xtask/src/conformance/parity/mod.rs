@@ -15,7 +15,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
-use crate::support::build::{self, Exports, BindgenTarget, Profile};
+use crate::support::build::{self, BindgenTarget, Exports, Profile};
 use crate::{launcher, process};
 use case::{Case, Expect, STDIN};
 use outputs::{Output, Outputs};
@@ -72,7 +72,8 @@ impl Frontend {
 
 fn compare(profile: Profile, frontends: &[Frontend]) -> Result<()> {
     let native = build::native("rmq", profile)?;
-    let builds = frontends.iter().map(|frontend| Ok((*frontend, frontend.build(profile)?))).collect::<Result<Vec<_>>>()?;
+    let builds =
+        frontends.iter().map(|frontend| Ok((*frontend, frontend.build(profile)?))).collect::<Result<Vec<_>>>()?;
     let dir = build::target().join("parity").join(profile.name());
     let streams = Run { dir: dir.join("streams"), cases: streams::cases()? };
     // The web module does not export `post-render`.
@@ -207,7 +208,8 @@ impl Run {
 
     /// Fails if a case has an unexpected outcome, even if all builds agree on it.
     fn check_expectations(&self, outputs: &Outputs) -> Result<()> {
-        let unexpected: Vec<String> = self.cases.iter().filter_map(|case| unexpected(case, outputs.get(&case.id))).collect();
+        let unexpected: Vec<String> =
+            self.cases.iter().filter_map(|case| unexpected(case, outputs.get(&case.id))).collect();
         report(&unexpected, "cases have an unexpected outcome")
     }
 

@@ -57,7 +57,9 @@ fn differences_of(id: &str, expected: &Output, actual: &Output) -> Vec<String> {
         ("exit code", &expected.code, &actual.code),
     ];
     let different = parts.into_iter().filter(|(_, expected, actual)| expected != actual);
-    different.map(|(part, expected, actual)| format!("{id}: {part} differs: {}", first_difference(expected, actual))).collect()
+    different
+        .map(|(part, expected, actual)| format!("{id}: {part} differs: {}", first_difference(expected, actual)))
+        .collect()
 }
 
 fn first_difference(expected: &[u8], actual: &[u8]) -> String {

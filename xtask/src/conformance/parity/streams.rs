@@ -18,7 +18,9 @@ pub fn cases() -> Result<Vec<Case>> {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let Some(name) = name.strip_suffix(".yaml").filter(|name| !name.contains('.')) else { continue };
         let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        cases.extend(VARIANTS.map(|(variant, words)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), words)));
+        cases.extend(
+            VARIANTS.map(|(variant, words)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), words)),
+        );
     }
     ensure!(cases.len() >= VARIANTS.len(), "no manifests in {}", dir.display());
     Ok(cases)

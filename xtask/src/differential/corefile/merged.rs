@@ -71,13 +71,16 @@ fn is_as_planned(before: &Value, after: &Value, strategy: Strategy) -> bool {
     }
     let changed = before.iter().zip(after).filter(|(before, after)| block_tokens(before) != block_tokens(after));
     let changed: Vec<(&Value, &Value)> = changed.collect();
-    let [(old_block, other)] = changed.as_slice() else { return false };
+    let [(old_block, new_block)] = changed.as_slice() else { return false };
     let name = strategy.word();
-    let (mut old_block, mut other) = (block_tokens(old_block), block_tokens(other));
+    let (mut old_block, mut new_block) = (block_tokens(old_block), block_tokens(new_block));
     let old_tokens = old_block.remove(name).unwrap_or_default();
-    let Some(new_tokens) = other.remove(name) else { return false };
+    let Some(new_tokens) = new_block.remove(name) else { return false };
     let new = count(&new_tokens) - count(&old_tokens);
-    before.len() == after.len() && old_block == other && is_subsequence(&old_tokens, &new_tokens) && new == added_tokens(strategy, count(&old_tokens))
+    before.len() == after.len()
+        && old_block == new_block
+        && is_subsequence(&old_tokens, &new_tokens)
+        && new == added_tokens(strategy, count(&old_tokens))
 }
 
 /// Returns the number of tokens that a merge adds for six host names, including a new `hosts` block if there was none.

@@ -75,13 +75,19 @@ pub fn run() -> Result<()> {
             failures.push((text, ours, theirs));
         }
     }
-    println!("    {COUNT} mutated inputs: {rejected} rejected by both, {undecided} depend on files, {} wrong", failures.len());
+    println!(
+        "    {COUNT} mutated inputs: {rejected} rejected by both, {undecided} depend on files, {} wrong",
+        failures.len()
+    );
     for (text, ours, theirs) in failures.iter().take(5) {
         eprintln!("    {text:?}\n      ours   {ours}\n      theirs {theirs}");
     }
     ensure!(failures.is_empty(), "{} Corefiles are parsed differently by CoreDNS", failures.len());
     ensure!(undecided * 20 < COUNT, "{undecided} inputs are inconclusive, because they import files");
-    ensure!(rejected * 10 > COUNT && rejected * 10 < COUNT * 9, "{rejected} inputs are rejected; expected between 10 % and 90 %");
+    ensure!(
+        rejected * 10 > COUNT && rejected * 10 < COUNT * 9,
+        "{rejected} inputs are rejected; expected between 10 % and 90 %"
+    );
     merged::run(&oracle, &seeds, &texts)
 }
 

@@ -46,7 +46,7 @@ pub fn invocation() -> impl Strategy<Value = Invocation> {
     let delivery = select(vec![Delivery::File, Delivery::File, Delivery::Stdin, Delivery::TwoFiles]);
     let text = (delivery, select(vec![Style::Block, Style::Block, Style::Windows, Style::Flow]));
     let flags = (some_flags(SET), some_flags(SET_STRING), some_flags(SET_JSON));
-    let release = (proptest::option::into_case(label()), proptest::option::into_case(label()));
+    let release = (proptest::option::of(label()), proptest::option::of(label()));
     let format = select(vec!["yaml", "yaml", "yaml", "json", "name"]);
     (text, flags, release, format).prop_map(
         |((delivery, style), (set, set_string, set_json), (name, namespace), format)| Invocation {

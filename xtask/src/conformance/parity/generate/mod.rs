@@ -1,7 +1,7 @@
 //! Generates random cases. A given seed yields the same cases on every machine.
 
-mod invocation;
 mod fault;
+mod invocation;
 mod object;
 mod shape;
 mod values;

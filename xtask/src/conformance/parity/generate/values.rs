@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use super::object::{ValueStrategy, Field, always, label, maybe, object, string_map, one_of};
+use super::object::{Field, ValueStrategy, always, label, maybe, object, one_of, string_map};
 use super::shape::{Exposure, Shape};
 
 /// Strings that a careless YAML writer or parser would misinterpret.
@@ -39,7 +39,10 @@ pub fn values(shape: &Shape) -> ValueStrategy {
         always("broker", broker(shape)),
         maybe("console", console()),
         maybe("metrics", metrics()),
-        maybe("logs", object(vec![maybe("stdout", any::<bool>()), maybe("sizeLimit", one_of(&["512Mi", "2Gi", "4Gi"]))])),
+        maybe(
+            "logs",
+            object(vec![maybe("stdout", any::<bool>()), maybe("sizeLimit", one_of(&["512Mi", "2Gi", "4Gi"]))]),
+        ),
         maybe("toolbox", object(vec![maybe("enabled", any::<bool>()), maybe("labels", labels())])),
         always("external", external(shape.exposure)),
         maybe("smokeTest", object(vec![maybe("timeout", 10..=3600u16), maybe("labels", labels())])),
