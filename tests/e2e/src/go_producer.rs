@@ -31,7 +31,7 @@ pub fn build(tools: &Tools) -> Result<()> {
     })
 }
 
-/// A running producer in a Pod of its own; killed when dropped.
+/// A producer that runs in its own Pod. Dropping it kills the process.
 pub struct GoProducer {
     /// The file with a line for each acknowledged message.
     pub journal: PathBuf,
@@ -40,7 +40,7 @@ pub struct GoProducer {
 }
 
 impl GoProducer {
-    /// Starts `remoting` or `grpc`. Its errors are logged beside those of the containers.
+    /// Starts the program `remoting` or `grpc`. Its stderr goes to the directory of the container logs.
     pub fn start(release: &Release, program: &str, topic: &str, servers: &[String]) -> Result<Self> {
         let (world, name) = (&release.world, format!("go-{program}"));
         let host = world.network.add_pod(&name)?;

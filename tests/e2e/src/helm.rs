@@ -1,4 +1,4 @@
-//! The real Helm 3 and 4, with `rmq` as their post-renderer, and nothing of this user's settings.
+//! Runs the real Helm 3 and Helm 4 with `rmq` as the post-renderer, isolated from the user's Helm settings.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
@@ -8,17 +8,17 @@ use anyhow::{Context, Result, ensure};
 use crate::process;
 use crate::world::World;
 
-/// The name under which Helm 4 knows the post-renderer.
+/// The plugin name of the post-renderer in Helm 4.
 const PLUGIN: &str = "rmq-post-renderer";
 
-/// One Helm, with a home of its own.
+/// A Helm binary with its own home directory.
 #[derive(Debug)]
 pub struct Helm {
     /// `helm-3` or `helm-4`.
     pub name: &'static str,
-    /// True when it shows what a post-renderer says; Helm 4 does not.
+    /// Whether Helm shows the post-renderer's stderr. Helm 4 does not.
     pub shows_reasons: bool,
-    /// What makes it call `rmq`.
+    /// The flags that select `rmq` as the post-renderer.
     post_renderer: Vec<String>,
     program: PathBuf,
     home: PathBuf,
@@ -26,29 +26,28 @@ pub struct Helm {
     project: PathBuf,
 }
 
-/// What Helm says when it refuses.
+/// The output of a failed Helm command.
 #[derive(Debug)]
 pub struct Refusal {
-    /// On stderr.
     pub words: String,
-    /// In the report of the post-renderer.
+    /// The content of the post-renderer's report file.
     pub report: String,
 }
 
 impl Helm {
-    /// Returns both.
+    /// Returns Helm 3 and Helm 4.
     pub fn both(world: &World) -> Result<[Self; 2]> {
         Ok([Self::three(world)?, Self::four(world)?])
     }
 
-    /// Helm 3 takes the path of the program in the package.
+    /// Returns Helm 3, which selects the post-renderer by the path of its executable.
     pub fn three(world: &World) -> Result<Self> {
         let helms = world.tools.helm()?;
         let program = helms.post_renderer.join("bin").join(PLUGIN).display().to_string();
         Self::new(world, "helm-3", &helms.three, vec!["--post-renderer".to_owned(), program])
     }
 
-    /// Helm 4 takes the name of a plugin that is installed: the package.
+    /// Returns Helm 4, which selects the post-renderer by plugin name, and installs that plugin.
     pub fn four(world: &World) -> Result<Self> {
         let helms = world.tools.helm()?;
         let post_renderer = ["--post-renderer", PLUGIN].map(str::to_owned).to_vec();
@@ -71,7 +70,7 @@ impl Helm {
         })
     }
 
-    /// Runs a call to its end, without the post-renderer, and returns what it printed; fails when it fails.
+    /// Runs Helm without the post-renderer and returns its stdout. Fails if Helm fails or prints a warning.
     pub fn done(&self, args: &[&str]) -> Result<String> {
         let output = self.call(args)?;
         ensure!(output.status.success(), "{} {}: {}", self.name, args.join(" "), words(&output));
@@ -80,12 +79,12 @@ impl Helm {
         Ok(String::from_utf8(output.stdout)?)
     }
 
-    /// Runs a call with the post-renderer to its end.
+    /// Like [`Self::run`], with the post-renderer.
     pub fn rendered(&self, args: &[&str]) -> Result<String> {
         self.done(&self.with_post_renderer(args))
     }
 
-    /// Runs a call that must fail.
+    /// Runs a Helm command that must fail.
     pub fn refused(&self, args: &[&str]) -> Result<Refusal> {
         let report = self.report();
         let _ = std::fs::remove_file(&report);
@@ -94,7 +93,7 @@ impl Helm {
         Ok(Refusal { words: words(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
     }
 
-    /// Runs a call with the post-renderer that must fail.
+    /// Like [`Self::expect_failure`], with the post-renderer.
     pub fn refused_with_post_renderer(&self, args: &[&str]) -> Result<Refusal> {
         self.refused(&self.with_post_renderer(args))
     }
@@ -107,7 +106,7 @@ impl Helm {
         self.home.join("report.txt")
     }
 
-    /// Paths in `args` are relative to the project's root.
+    /// Runs Helm. Paths in `args` are relative to the repository root.
     fn call(&self, args: &[&str]) -> Result<Output> {
         let mut helm = Command::new(&self.program);
         helm.args(args).env_clear().current_dir(&self.project).env("HOME", &self.home);
@@ -119,7 +118,7 @@ impl Helm {
     }
 }
 
-/// Returns the objects of a stream as `kubectl` reads them, without asking a server.
+/// Parses multi-document YAML with a client-side dry run of `kubectl`.
 pub fn objects_of(world: &World, name: &str, stream: &str) -> Result<Vec<serde_json::Value>> {
     let file = world.scratch.path(&format!("{name}.yaml"));
     std::fs::write(&file, stream)?;

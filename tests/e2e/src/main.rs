@@ -1,10 +1,10 @@
-//! The proof: what `rmq` prints is placed by a real control plane and run by real RocketMQ processes.
+//! End-to-end tests: the manifests of `rmq` run on a real control plane with real RocketMQ processes.
 //!
-//! `cargo xtask e2e` builds the judges and starts this program; docs/e2e.md tells what it proves and how.
+//! `cargo xtask e2e` builds the required tools and starts this program. docs/e2e.md describes what it tests and how.
 //!
-//! Flow: [`sandbox`] puts the run into namespaces of its own; [`world`] starts the control plane ([`plane`]), the network
-//! ([`network`]) and the nodes, simulated ([`kubelet`]) or real ([`node`]); a [`scenario`] renders and applies a [`release`], does something to it, and
-//! asks RocketMQ ([`rocketmq`]) what became of it; [`report`] says how it ended.
+//! Flow: [`sandbox`] isolates the run in Linux namespaces. [`testbed`] starts the [`control_plane`], the [`network`]
+//! and the nodes, simulated ([`kubelet`]) or real ([`node`]). A [`scenario`] applies a [`release`], injects faults, and
+//! checks the result through [`rocketmq`]. [`report`] prints the outcomes.
 
 mod go_producer;
 mod helm;
@@ -55,7 +55,7 @@ fn main() -> ExitCode {
     })
 }
 
-/// Answers what needs no run, and starts the run for the rest.
+/// Handles `--list` and `--tools`; otherwise starts the run in the sandbox.
 fn start(args: &[String]) -> Result<ExitCode> {
     let options = Options::parse(args)?;
     let scenarios = scenario::chosen(&options.scenarios, options.all, options.nodes)?;
@@ -104,7 +104,7 @@ fn run(args: &[String]) -> Result<ExitCode> {
     Ok(if report.is_sound() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Leaves everything as it is until somebody ends the process.
+/// Keeps the cluster running for inspection until the process is killed.
 fn keep(stage: &Stage) {
     let kubectl = stage.world.tools.kubernetes.join("kubectl");
     progress::say("kept; Ctrl-C ends it. From another shell, as root:");

@@ -1,4 +1,4 @@
-//! What `rmq` prints, as objects.
+//! Runs `rmq` and parses the manifests that it prints.
 
 use std::path::Path;
 use std::process::Command;
@@ -9,9 +9,9 @@ use serde_json::Value;
 use crate::process;
 use crate::tools::Tools;
 
-/// Renders a cluster by the command line and returns its objects in their order.
+/// Runs `rmq render` and returns the objects in output order.
 ///
-/// Paths in `args` are relative to the project's root.
+/// Paths in `args` are relative to the repository root.
 pub fn render(tools: &Tools, name: &str, namespace: &str, args: &[&str]) -> Result<Vec<Value>> {
     let mut rmq = Command::new(&tools.rmq);
     rmq.current_dir(&tools.project).args(["render", name, "-n", namespace, "-q", "-o", "json"]).args(args);
@@ -23,9 +23,9 @@ pub fn render(tools: &Tools, name: &str, namespace: &str, args: &[&str]) -> Resu
     }
 }
 
-/// Returns what a command of `rmq` prints, given this text on stdin.
+/// Runs `rmq` with this stdin and returns its stdout.
 ///
-/// Paths in `args` are relative to the project's root.
+/// Paths in `args` are relative to the repository root.
 pub fn print(tools: &Tools, args: &[&str], stdin: &str) -> Result<String> {
     let mut rmq = Command::new(&tools.rmq);
     rmq.current_dir(&tools.project).args(args).arg("-q");
@@ -33,7 +33,7 @@ pub fn print(tools: &Tools, args: &[&str], stdin: &str) -> Result<String> {
     String::from_utf8(printed).context("rmq printed no text")
 }
 
-/// Returns the findings of a rendering, as `rmq` prints them for people.
+/// Runs `rmq render` and returns its findings in the concise text format.
 pub fn findings(tools: &Tools, args: &[&str]) -> Result<String> {
     let mut rmq = Command::new(&tools.rmq);
     rmq.current_dir(&tools.project).args(["render", "-q", "--message-format", "concise"]).args(args);
@@ -41,19 +41,19 @@ pub fn findings(tools: &Tools, args: &[&str]) -> Result<String> {
     Ok(String::from_utf8_lossy(&printed.stderr).into_owned())
 }
 
-/// Returns the object of a kind and a name.
+/// Returns the object with this kind and name.
 pub fn find<'a>(objects: &'a [Value], kind: &str, name: &str) -> Result<&'a Value> {
     let is_wanted = |object: &&Value| object["kind"] == kind && object["metadata"]["name"] == name;
     objects.iter().find(is_wanted).with_context(|| format!("no {kind} {name} in what rmq printed"))
 }
 
-/// Returns what an owner calls an object: `StatefulSet rocketmq-broker`.
+/// Returns the kind and name of an object, such as `StatefulSet rocketmq-broker`.
 pub fn called(object: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     format!("{} {}", text(&object["kind"]), text(&object["metadata"]["name"]))
 }
 
-/// Returns true for the servers of a group of brokers.
+/// Returns true if the object is the StatefulSet of a broker group.
 pub fn is_broker_group(object: &Value) -> bool {
     object["kind"] == "StatefulSet" && object["metadata"]["labels"]["app.kubernetes.io/component"] == "broker"
 }

@@ -1,4 +1,4 @@
-//! The command line.
+//! Command-line options.
 
 use std::path::PathBuf;
 
@@ -9,44 +9,42 @@ use crate::node::Nodes;
 const FLAGS: &str = "[--all] [--real] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";
 
-/// What a call asks for.
+/// The parsed command line.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// The scenarios that are named; none: the ordinary ones.
+    /// The names of the scenarios to run. If empty, the default scenarios run.
     pub scenarios: Vec<String>,
-    /// Also those that only run when asked for.
+    /// Also run the scenarios marked `Extent::All`.
     pub all: bool,
-    /// The nodes that are asked for. Naming a scenario that needs real ones has the same effect.
+    /// Real or simulated nodes. Naming a scenario that needs real nodes also selects them.
     pub nodes: Nodes,
-    /// Leave everything running at the end, until the process is ended.
+    /// Keep the cluster running after the last scenario, until the process is killed.
     pub keep: bool,
-    /// List something and do nothing.
+    /// Print a list instead of running scenarios.
     pub list: Option<List>,
-    /// Where containers log; without it in the run's own folder, and kept for failures only.
+    /// The directory for container logs. By default they are in the scratch directory and kept only on failure.
     pub logs: Option<PathBuf>,
-    /// What the scenarios are given that try nothing of their own.
     pub given: Given,
-    /// Where the report goes as JSON.
+    /// The file for the JSON report.
     pub json: Option<PathBuf>,
 }
 
-/// What can be listed.
+/// The lists that the command line can print.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum List {
-    /// The scenarios.
     Scenarios,
-    /// What they need beside the cluster: `cargo xtask e2e` asks so.
+    /// The tools that the scenarios need. `cargo xtask e2e` reads this list.
     Tools,
 }
 
-/// What a call gives to the scenarios that run only when named.
+/// Command-line inputs of the scenarios that run only when named.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Given {
     /// Files for the scenario `manifests`.
     pub manifests: Vec<PathBuf>,
-    /// The folder for the scenario `commands`.
+    /// The directory for the scenario `commands`.
     pub commands: Option<PathBuf>,
-    /// The values before and after, for the scenario `change`.
+    /// The old and new values files for the scenario `change`.
     pub change: Option<[PathBuf; 2]>,
     /// How `change` handles a StatefulSet whose update is rejected.
     pub rejected: Rejected,
@@ -63,7 +61,6 @@ pub enum Rejected {
 }
 
 impl Options {
-    /// Reads the arguments.
     pub fn parse(arguments: &[String]) -> Result<Self> {
         let mut options = Self::default();
         let mut arguments = arguments.iter();

@@ -1,10 +1,10 @@
-//! Limits for waiting that a busy machine reaches later.
+//! Timeouts that stretch with the machine's load.
 
 use std::time::{Duration, Instant};
 
-/// How long somebody waits, in the time that a process of this machine gets.
+/// A timeout that is measured in available CPU time.
 ///
-/// Where more programs want a processor than there are, each gets a part of the time, and only that part counts.
+/// When there are more runnable processes than CPUs, only one process's share of the elapsed time counts.
 #[derive(Debug)]
 pub struct Patience {
     left: Duration,
@@ -12,12 +12,12 @@ pub struct Patience {
 }
 
 impl Patience {
-    /// Begins to wait for so long, on a machine with nothing else to do.
+    /// Starts a timeout that expires after `limit` on an idle machine.
     pub fn new(limit: Duration) -> Self {
         Self { left: limit, seen: Instant::now() }
     }
 
-    /// Returns true when it is at its end; it looks at the machine each time that it is asked, so ask it often.
+    /// Returns true if the timeout has expired. Each call samples the load, so call it often.
     pub fn is_over(&mut self) -> bool {
         let now = Instant::now();
         let passed = now.duration_since(self.seen).mul_f64(share(&load(), processors()));
@@ -34,7 +34,8 @@ fn load() -> String {
     std::fs::read_to_string("/proc/loadavg").unwrap_or_default()
 }
 
-/// Returns the part of the time that each program gets; `load` is `0.00 0.01 0.05 RUNNING/ALL PID`.
+/// Returns the CPU share of one runnable process. `load` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL
+/// PID`.
 fn share(load: &str, processors: f64) -> f64 {
     let running = load.split(' ').nth(3).and_then(|counts| counts.split('/').next()?.parse().ok());
     processors / processors.max(running.unwrap_or(0.0))

@@ -1,4 +1,4 @@
-//! Processes that a run started: logged, watched, and ended with their owner.
+//! Helpers for child processes and for polling.
 
 use std::fs::File;
 use std::io::Write as _;
@@ -11,7 +11,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::patience::Patience;
 
-/// A program in the background whose output goes to a file; killed when dropped.
+/// A background process that logs to a file. Dropping it kills the process.
 #[derive(Debug)]
 pub struct Daemon {
     name: String,
@@ -20,7 +20,7 @@ pub struct Daemon {
 }
 
 impl Daemon {
-    /// Starts it; what it prints goes to `log`.
+    /// Starts the process with stdout and stderr redirected to `log`.
     pub fn start(name: &str, command: &mut Command, log: &Path) -> Result<Self> {
         let file = File::create(log).with_context(|| format!("cannot write {}", log.display()))?;
         let child = command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn();
@@ -28,7 +28,7 @@ impl Daemon {
         Ok(Self { name: name.to_owned(), child, log: log.to_owned() })
     }
 
-    /// Fails with the end of its log when it no longer runs.
+    /// Fails with the tail of the log if the process has exited.
     pub fn check(&mut self) -> Result<()> {
         match self.child.try_wait()? {
             None => Ok(()),
@@ -44,7 +44,7 @@ impl Drop for Daemon {
     }
 }
 
-/// Returns the last lines of a text file; nothing when it cannot be read.
+/// Returns the last lines of a text file, or an empty string if it is unreadable.
 pub fn tail(path: &Path, lines: usize) -> String {
     let text = std::fs::read(path).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
@@ -52,12 +52,12 @@ pub fn tail(path: &Path, lines: usize) -> String {
     all[all.len().saturating_sub(lines)..].join("\n")
 }
 
-/// Returns the exit code as a container runtime gives it: 128 and the signal for a process that was killed.
+/// Returns the exit code as a container runtime reports it: 128 plus the signal number for a killed process.
 pub fn exit_code(status: ExitStatus) -> i32 {
     status.code().or_else(|| status.signal().map(|signal| 128 + signal)).unwrap_or(-1)
 }
 
-/// Runs a program to its end; fails with what it printed on stderr when it fails.
+/// Runs a command and returns its stdout. On failure, the error contains its stderr.
 pub fn output(command: &mut Command) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let output = command.stdin(Stdio::null()).output().with_context(|| format!("cannot start {name}"))?;
@@ -67,12 +67,12 @@ pub fn output(command: &mut Command) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Runs a program to its end with this text on stdin; fails with what it printed on stderr when it fails.
+/// Like [`output`], with this text on stdin.
 pub fn filtered(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = piped.spawn().with_context(|| format!("cannot start {name}"))?;
-    // A program that has seen enough closes its end; what it says then counts.
+    // The child may close stdin early. Its exit status and output then decide the result.
     let _ = child.stdin.take().map(|mut pipe| pipe.write_all(stdin.as_bytes()));
     let output = child.wait_with_output()?;
     if !output.status.success() {
@@ -81,7 +81,7 @@ pub fn filtered(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Asks again and again until there is an answer; at the end of the time fails with what was missing.
+/// Polls until the closure returns a value. On timeout, the error names `what` was awaited.
 pub fn wait_for<T>(what: &str, limit: Duration, mut ask: impl FnMut() -> Result<Option<T>>) -> Result<T> {
     let mut patience = Patience::new(limit);
     loop {

@@ -1,11 +1,11 @@
-//! What a person sees while a run goes on.
+//! Progress output on stderr.
 
 use std::sync::OnceLock;
 use std::time::Instant;
 
 static BEGIN: OnceLock<Instant> = OnceLock::new();
 
-/// Prints a line with the time since the first one.
+/// Prints a line, prefixed with the time since the first line.
 pub fn say(text: &str) {
     let begin = BEGIN.get_or_init(Instant::now);
     eprintln!("{:7.1} s  {text}", begin.elapsed().as_secs_f64());

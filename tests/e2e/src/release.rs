@@ -1,4 +1,4 @@
-//! A cluster that `rmq` rendered, applied to the judge's API server as a user would.
+//! A RocketMQ cluster that is rendered by `rmq` and applied to the test API server.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -17,32 +17,29 @@ use crate::world::World;
 /// The port of every name server.
 pub const NAME_SERVER_PORT: u16 = 9876;
 
-/// A rendered cluster in a namespace of its own.
+/// A rendered RocketMQ cluster in its own namespace.
 #[derive(Debug)]
 pub struct Release {
-    /// Where it runs.
     pub world: Arc<World>,
-    /// Its namespace.
     pub namespace: String,
-    /// What the names of its objects begin with.
+    /// The prefix of its object names.
     pub name: &'static str,
-    /// Its objects as they were rendered.
+    /// The rendered manifests.
     pub objects: Vec<Value>,
-    /// When it was applied.
     pub applied: Instant,
     arguments: Vec<String>,
 }
 
 impl Release {
-    /// The name of every release: namespaces keep them apart.
+    /// The default release name. Releases differ by namespace.
     pub const NAME: &'static str = "rocketmq";
 
-    /// Renders a cluster, test-sized, and applies it to a new namespace.
+    /// Renders a test-sized cluster and applies it to a new namespace.
     pub fn install(world: &Arc<World>, namespace: &str, arguments: &[&str]) -> Result<Self> {
         Self::install_changed(world, namespace, arguments, |_| Ok(()))
     }
 
-    /// Does the same with objects that `change` has altered first.
+    /// Like [`Self::install`], but `change` edits the objects before they are applied.
     pub fn install_changed(
         world: &Arc<World>,
         namespace: &str,
@@ -55,7 +52,7 @@ impl Release {
         Ok(release)
     }
 
-    /// Renders a cluster, test-sized, and makes its namespace and its folders; somebody else applies it.
+    /// Renders a test-sized cluster and creates its namespace and volume directories, without applying it.
     pub fn prepared(
         world: &Arc<World>,
         namespace: &str,
@@ -80,29 +77,29 @@ impl Release {
         Ok(release)
     }
 
-    /// Takes a cluster that somebody else has rendered, with the names of ours; somebody else applies it.
+    /// Wraps objects that were rendered elsewhere under the default release name, without applying them.
     pub fn of_others(world: &Arc<World>, namespace: &str, objects: Vec<Value>) -> Self {
         Self::of_name(world, namespace, Self::NAME, objects)
     }
 
-    /// Does the same with another name.
+    /// Like [`Self::from_objects`], with another release name.
     pub fn of_name(world: &Arc<World>, namespace: &str, name: &'static str, objects: Vec<Value>) -> Self {
         let (world, namespace) = (Arc::clone(world), namespace.to_owned());
         Self { world, namespace, name, objects, applied: Instant::now(), arguments: Vec::new() }
     }
 
-    /// Returns the arguments with which it was rendered.
+    /// Returns the arguments that were passed to `rmq render`.
     pub fn arguments(&self) -> &[String] {
         &self.arguments
     }
 
-    /// Renders the same values with more arguments.
+    /// Renders the same values with additional arguments.
     pub fn render(&self, more: &[&str]) -> Result<Vec<Value>> {
         let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).collect();
         manifest::render(&self.world.tools, Self::NAME, &self.namespace, &arguments)
     }
 
-    /// Applies it with more arguments, and returns the cluster as it is then.
+    /// Renders with additional arguments, applies the result, and returns the updated release.
     pub fn changed(&self, more: &[&str]) -> Result<Self> {
         let arguments = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).map(str::to_owned);
         let (arguments, objects) = (arguments.collect(), self.render(more)?);
@@ -114,7 +111,7 @@ impl Release {
         Ok(changed)
     }
 
-    /// Applies objects server-side; a warning of the API server is an error.
+    /// Applies objects server-side. Fails if the API server returns a warning.
     pub fn apply(&self, objects: &[Value]) -> Result<()> {
         let client = self.world.client();
         for object in objects {
@@ -125,7 +122,7 @@ impl Release {
         Ok(())
     }
 
-    /// Makes the folders of local volumes, as the next steps of `rmq render` tell.
+    /// Creates the directories of local PersistentVolumes, as the next steps of `rmq render` instruct.
     pub fn make_folders(&self) -> Result<()> {
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
             let node = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
@@ -136,7 +133,7 @@ impl Release {
         Ok(())
     }
 
-    /// Returns the version of its brokers; a chart of others has one of 4.9.
+    /// Returns the RocketMQ version of the brokers. Third-party charts without the version label run 4.9.7.
     pub fn version(&self) -> &str {
         let labels = self.objects.iter().map(|object| &object["metadata"]["labels"]);
         let mut of_rmq = labels.filter(|labels| labels["app.kubernetes.io/name"] == "rocketmq");
@@ -148,7 +145,7 @@ impl Release {
         self.world.kubelet.pod(&self.namespace, name).with_context(|| format!("no Pod {name} runs"))
     }
 
-    /// Returns the Pods of a component in the order of their names.
+    /// Returns the Pods of a component, sorted by name.
     pub fn pods(&self, component: &str) -> Vec<Arc<Entry>> {
         let prefix = format!("{}-{component}-", self.name);
         let mut pods = self.world.kubelet.pods(&self.namespace);
@@ -157,7 +154,7 @@ impl Release {
         pods
     }
 
-    /// Calls `ask` with the cluster as its name servers tell of it.
+    /// Calls the closure with a RocketMQ admin client for the running name servers.
     pub fn cluster<T>(&self, ask: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
         let mut name_servers = Vec::new();
         for pod in self.pods("namesrv") {
@@ -170,19 +167,19 @@ impl Release {
         ask(&Cluster::new(&name_servers, &resolve))
     }
 
-    /// Returns the Pod that is advertised at an address.
+    /// Returns the Pod of the broker that advertises this address.
     pub fn pod_at(&self, advertised: &str) -> Result<Arc<Entry>> {
         let found = self.advertisements().into_iter().find(|(_, address)| address == advertised);
         self.pod(&found.with_context(|| format!("no broker is advertised at {advertised}"))?.0)
     }
 
-    /// Returns the address at which a broker is advertised.
+    /// Returns the address that a broker advertises.
     pub fn advertised(&self, pod: &Entry) -> Result<String> {
         let found = self.advertisements().into_iter().find(|(name, _)| *name == pod.name);
         Ok(found.with_context(|| format!("{} has no file that advertises it", pod.name))?.1)
     }
 
-    /// The name of each broker's Pod with the address in its file.
+    /// Returns each broker's Pod name with the advertised address from its config file.
     fn advertisements(&self) -> Vec<(String, String)> {
         let configs = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
         let of_file = |(file, text): (&String, &Value)| {
@@ -206,7 +203,7 @@ impl Release {
         self.job_ends(name)
     }
 
-    /// Creates a Secret, as the next steps of `rmq render` tell.
+    /// Creates a Secret, as the next steps of `rmq render` instruct.
     pub fn add_secret(&self, name: &str, data: &Value) -> Result<()> {
         let metadata = serde_json::json!({"name": name, "namespace": self.namespace});
         let secret =
@@ -214,12 +211,12 @@ impl Release {
         self.world.client().create(&secret).map(drop)
     }
 
-    /// Waits until the Job that makes topics has ended, and returns whether it succeeded, with its log.
+    /// Waits until the topics Job finishes, and returns whether it succeeded, with its log.
     pub fn topics_are_made(&self) -> Result<(bool, String)> {
         self.job_ends(self.topics_job()?)
     }
 
-    /// Returns the name of this Job.
+    /// Returns the name of the topics Job.
     pub fn topics_job(&self) -> Result<&str> {
         let job = self.objects.iter().find(|object| object["kind"] == "Job").context("no Job makes topics")?;
         job["metadata"]["name"].as_str().context("a Job without a name")
@@ -244,7 +241,7 @@ impl Release {
         format!("/apis/batch/v1/namespaces/{}/jobs/{name}", self.namespace)
     }
 
-    /// Returns what the containers of Pods with this prefix have logged.
+    /// Returns the container logs of all Pods whose names have this prefix.
     pub fn log_of(&self, prefix: &str) -> String {
         let prefix = format!("{}_{prefix}", self.namespace);
         let entries = std::fs::read_dir(self.world.kubelet.logs()).into_iter().flatten().flatten();

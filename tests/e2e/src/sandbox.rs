@@ -1,8 +1,8 @@
-//! The private namespaces in which a run lives, so that nothing of it can outlive it.
+//! Isolates a run in private Linux namespaces, so that none of its resources outlives it.
 //!
-//! The program starts itself again as the first process of new PID, mount, network, UTS and IPC namespaces. When that
-//! process ends, however it ends, the kernel kills every process of the run and drops its network and its files, which
-//! all lie on a tmpfs. Two runs share nothing, and a run that is cut short leaves at most empty cgroups.
+//! The program re-executes itself as PID 1 of new PID, mount, network, UTS and IPC namespaces. When that process exits
+//! for any reason, the kernel kills all processes of the run and discards its network and its tmpfs. Concurrent runs
+//! share nothing, and an interrupted run leaves only empty cgroups.
 
 use std::ffi::OsString;
 use std::os::unix::process::ExitStatusExt;
@@ -14,16 +14,15 @@ use nix::mount::{MsFlags, mount};
 
 use crate::node::cgroup;
 
-/// The subcommand of the second start.
+/// The subcommand of the process inside the namespaces.
 pub const INSIDE: &str = "inside";
 
-/// A copy of this program: whoever builds it anew while a run goes on replaces only the original.
+/// A copy of this executable, so that a rebuild does not affect a run in progress.
 const PROGRAM: &str = "/run/e2e/program";
 
-/// Starts this program again inside new namespaces and returns how it ended.
+/// Re-executes this program in new namespaces and returns its exit code.
 ///
-/// The signal that a closed terminal or Ctrl-C sends ends this process; by the parent-death signals along the chain
-/// that is the end of the run.
+/// SIGHUP or Ctrl-C kills this process. Parent-death signals then kill the whole run.
 pub fn enter(args: &[String]) -> Result<ExitCode> {
     let this = std::env::current_exe().context("cannot find this program's own file")?;
     let mut command = Command::new("setpriv");
@@ -37,15 +36,15 @@ pub fn enter(args: &[String]) -> Result<ExitCode> {
     Ok(ExitCode::from(code.or(signalled).unwrap_or(1)))
 }
 
-/// The folder of a run: everything that it writes, gone with it.
+/// The scratch directory on a tmpfs, which holds every file that the run writes.
 #[derive(Clone, Debug)]
 pub struct Scratch(PathBuf);
 
 impl Scratch {
-    /// Makes the folder; this process must be the first one of its namespaces.
+    /// Creates the directory. This process must be PID 1 of the sandbox.
     pub fn new() -> Result<Self> {
         ensure!(std::process::id() == 1, "`e2e {INSIDE}` is not for the shell: run `cargo xtask e2e`");
-        // `ip netns` keeps its names in /run/netns: a tmpfs of our own makes them ours alone.
+        // `ip netns` stores its names in /run/netns. A private tmpfs hides them from other runs.
         tmpfs(Path::new("/run"), "mode=755")?;
         let scratch = Self(PathBuf::from("/run/e2e"));
         std::fs::create_dir(&scratch.0)?;
@@ -54,12 +53,12 @@ impl Scratch {
         Ok(scratch)
     }
 
-    /// Returns the path of this name inside.
+    /// Returns the path of an entry in the scratch directory.
     pub fn path(&self, name: &str) -> PathBuf {
         self.0.join(name)
     }
 
-    /// Makes a folder of this name inside.
+    /// Creates a subdirectory if it is missing, and returns its path.
     pub fn folder(&self, name: &str) -> Result<PathBuf> {
         let path = self.0.join(name);
         std::fs::create_dir_all(&path).with_context(|| format!("cannot make {}", path.display()))?;

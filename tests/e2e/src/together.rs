@@ -1,4 +1,4 @@
-//! Several things at once, each of which can fail.
+//! Runs fallible tasks in parallel.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
@@ -6,10 +6,10 @@ use std::thread;
 
 use anyhow::{Result, anyhow};
 
-/// As many as this at once: where more wait for two cores, clients give up before their first answer.
+/// With more parallel tasks on two cores, clients time out before their first response.
 const AT_ONCE: usize = 2;
 
-/// Does this with each, some at once, and returns what came of them, or the first failure.
+/// Calls `run` on each item in parallel. Returns the results in input order, or the first error.
 pub fn each<T: Send, R: Send>(
     things: impl IntoIterator<Item = T, IntoIter: Send>,
     run: impl Fn(T) -> Result<R> + Sync,

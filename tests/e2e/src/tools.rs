@@ -1,4 +1,4 @@
-//! Where the real programs are that this run uses.
+//! The paths of the external programs that a run uses.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -9,51 +9,50 @@ use serde::{Deserialize, Serialize};
 
 use crate::node::Nodes;
 
-/// The environment variable in which `cargo xtask e2e` hands the paths over, as JSON.
+/// The environment variable in which `cargo xtask e2e` passes the paths as JSON.
 pub const VARIABLE: &str = "RMQ_E2E_TOOLS";
 
-/// The programs, all of them absolute paths.
+/// The absolute paths of all tools.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Tools {
-    /// The project's root.
+    /// The repository root.
     pub project: PathBuf,
-    /// The command line that is judged.
+    /// The `rmq` executable under test.
     pub rmq: PathBuf,
-    /// The folder of `kube-apiserver`, `kube-scheduler`, `kube-controller-manager`, `kubectl`, `etcd` and `coredns`.
+    /// The directory of `kube-apiserver`, `kube-scheduler`, `kube-controller-manager`, `kubectl`, `etcd` and `coredns`.
     pub kubernetes: PathBuf,
     /// The programs of real nodes, if the run has any.
     pub nodes: Option<NodeTools>,
-    /// The folder with the types that others add to Kubernetes: manifests that `kubectl apply` takes.
+    /// The directory with the manifests of third-party CRDs.
     pub types: PathBuf,
-    /// The folder of `prometheus` and `promtool`, when a scenario needs them.
+    /// The directory of `prometheus` and `promtool`, if a scenario needs them.
     pub prometheus: Option<PathBuf>,
-    /// Both Helms, when a scenario needs them.
+    /// Helm 3 and Helm 4, if a scenario needs them.
     pub helm: Option<Helms>,
-    /// The JDK: `bin/java` is below it.
+    /// The JDK directory, which contains `bin/java`.
     pub java_home: PathBuf,
-    /// The server jars of each RocketMQ version: the folder that the image has as `lib`.
+    /// The server jars by RocketMQ version: the equivalent of the image's `lib` directory.
     pub rocketmq: BTreeMap<String, PathBuf>,
-    /// The compiled classes of the driver, made for the jars of each version.
+    /// The compiled classes of the Java test client, by RocketMQ version.
     pub driver: BTreeMap<String, PathBuf>,
-    /// The programs that `rmq client` printed, built as they are, by `EXAMPLE/POSITION/LANGUAGE`.
+    /// The sample clients of `rmq client`, built unmodified, by `EXAMPLE/LOCATION/LANGUAGE`.
     pub clients: BTreeMap<String, Program>,
 }
 
-/// What only some scenarios need.
+/// A prerequisite that only some scenarios have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
     /// Helm 3 and 4, and the package of the post-renderer.
     Helm,
-    /// The programs that `rmq client` prints.
+    /// The sample clients that `rmq client` prints.
     Clients,
     /// The producers of tests/e2e/go.
     GoProducers,
-    /// Prometheus.
     Prometheus,
     /// Real nodes instead of simulated ones.
     RealNodes,
-    /// Another version of RocketMQ.
+    /// An additional RocketMQ version.
     RocketMq(&'static str),
 }
 
@@ -70,7 +69,7 @@ impl fmt::Display for Tool {
     }
 }
 
-/// What a real node runs.
+/// The programs and images of a real node.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct NodeTools {
@@ -80,44 +79,41 @@ pub struct NodeTools {
     pub cni_plugins: PathBuf,
     /// An OCI archive with every image that Pods can run.
     pub images: PathBuf,
-    /// The name of the image that holds a Pod's namespaces.
+    /// The name of the Pod sandbox (pause) image.
     pub sandbox_image: String,
 }
 
-/// Both Helms with what they call.
+/// The Helm executables and their post-renderer.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Helms {
-    /// Helm 3.
     pub three: PathBuf,
-    /// Helm 4.
     pub four: PathBuf,
-    /// The folder of the package `rmq-post-renderer`: the launcher with what it runs.
+    /// The directory of the unpacked `rmq-post-renderer` package.
     pub post_renderer: PathBuf,
 }
 
-/// A program that was built.
+/// A built sample client.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Program {
-    /// The words that start it.
     pub command_line: Vec<String>,
-    /// The folders that it needs.
+    /// The directories to mount into its container.
     pub folders: Vec<PathBuf>,
 }
 
 impl Tools {
-    /// Returns the kind of nodes that these programs are for.
+    /// Returns whether these tools are for real or simulated nodes.
     pub fn nodes(&self) -> Nodes {
         if self.nodes.is_some() { Nodes::Real } else { Nodes::Simulated }
     }
 
-    /// Returns both Helms.
+    /// Returns the Helm tools. Fails unless the scenario declares [`Tool::Helm`].
     pub fn helm(&self) -> Result<&Helms> {
         self.helm.as_ref().context("the scenario does not say that it needs Helm")
     }
 
-    /// Reads them from the environment.
+    /// Reads the paths from [`VARIABLE`].
     pub fn from_environment() -> Result<Self> {
         let text = std::env::var(VARIABLE).with_context(|| format!("{VARIABLE} is not set: run `cargo xtask e2e`"))?;
         serde_json::from_str(&text).with_context(|| format!("{VARIABLE} is no list of tools"))

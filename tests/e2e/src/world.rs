@@ -1,4 +1,4 @@
-//! One cluster of three nodes, with everything that a scenario needs around it.
+//! The three-node Kubernetes cluster on which scenarios run, with its network and DNS.
 
 use std::net::IpAddr;
 use std::path::PathBuf;
@@ -20,39 +20,35 @@ use crate::process::wait_for;
 use crate::sandbox::Scratch;
 use crate::tools::Tools;
 
-/// The nodes of the examples.
+/// The node names and addresses that the examples use.
 pub const NODES: [(&str, &str); 3] =
     [("node1", "192.168.1.176"), ("node2", "192.168.1.177"), ("node3", "192.168.1.178")];
 
-/// A machine that is no node until a scenario lets it join, in the place of another one.
+/// A spare machine, which a scenario can join to the cluster to replace a node.
 pub const SPARE: (&str, &str) = ("node4", "192.168.1.179");
 
-/// The label of the namespaces that scenarios make.
+/// The label on the namespaces that scenarios create.
 const OURS: &str = "rmq.dev/e2e";
 
-/// The node ports of the API servers: wide enough for every example, the original chart's among them.
+/// The node port range of the API servers. It covers every example, including the original chart's ports.
 pub const NODE_PORTS: &str = "28000-32767";
 
-/// A running cluster; everything of it ends when it is dropped.
+/// A running Kubernetes cluster. Dropping it stops all components.
 #[derive(Debug)]
 pub struct World {
-    /// The programs.
     pub tools: Tools,
-    /// The folder of the run.
     pub scratch: Scratch,
-    /// The network.
     pub network: Arc<Network>,
-    /// The control plane.
     pub plane: Plane,
-    /// What runs the Pods.
+    /// Runs the Pods on simulated nodes, or observes them on real nodes.
     pub kubelet: Arc<Kubelet>,
     machines: Machines,
-    /// What Pods ask for names.
+    /// The cluster DNS.
     pub dns: Mutex<NameServer>,
     _provisioner: Provisioner,
 }
 
-/// What runs the nodes and their Services.
+/// The implementation of nodes and Service routing.
 #[derive(Debug)]
 enum Machines {
     Simulated { rules: Following, _heartbeats: Heartbeats, _balancers: Balancers },
@@ -99,17 +95,16 @@ impl World {
         })
     }
 
-    /// Returns whether its nodes are real.
+    /// Returns whether the nodes are real or simulated.
     pub fn nodes(&self) -> Nodes {
         self.tools.nodes()
     }
 
-    /// Returns what talks to the API server.
     pub fn client(&self) -> &Client {
         &self.plane.client
     }
 
-    /// Fails when a part of the world has broken.
+    /// Fails if a component of the testbed has failed.
     pub fn check(&self) -> Result<()> {
         self.plane.check()?;
         match &self.machines {
@@ -120,7 +115,7 @@ impl World {
         self.kubelet.check()
     }
 
-    /// Creates a namespace in which only Pods of the `restricted` standard are admitted.
+    /// Creates a namespace that enforces the `restricted` Pod Security Standard.
     pub fn create_namespace(&self, name: &str) -> Result<()> {
         self.create_labelled_namespace(
             name,
@@ -134,13 +129,13 @@ impl World {
 
     /// Creates the strictest namespace that admits these objects.
     ///
-    /// No standard of Kubernetes but `privileged` admits Pods in the network of their nodes.
+    /// Only the `privileged` Pod Security Standard admits Pods with `hostNetwork`.
     pub fn create_namespace_for(&self, objects: &[Value], name: &str) -> Result<()> {
         let is_open = objects.iter().any(|object| object["spec"]["template"]["spec"]["hostNetwork"] == true);
         if is_open { self.create_open_namespace(name) } else { self.create_namespace(name) }
     }
 
-    /// Creates a namespace that admits every Pod, as one does of which nobody has thought.
+    /// Creates a namespace without Pod Security labels, which admits every Pod.
     pub fn create_open_namespace(&self, name: &str) -> Result<()> {
         self.create_labelled_namespace(name, &json!({OURS: "true"}))
     }
@@ -150,7 +145,7 @@ impl World {
         self.client().create(&json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})).map(drop)
     }
 
-    /// Deletes every namespace that a scenario has made.
+    /// Deletes every namespace that scenarios have created.
     pub fn delete_namespaces(&self) -> Result<()> {
         for namespace in self.client().list("v1", "Namespace", None)? {
             let (metadata, name) = (&namespace["metadata"], namespace["metadata"]["name"].as_str().unwrap_or_default());
@@ -161,7 +156,7 @@ impl World {
         Ok(())
     }
 
-    /// Deletes a namespace with all that is in it, the volumes of its claims too, and waits until it is gone.
+    /// Deletes a namespace and the PersistentVolumes of its PVCs, and waits until the namespace is gone.
     pub fn delete_namespace(&self, name: &str) -> Result<()> {
         self.vacate_namespace(name)?;
         wait_for("end of the namespace", Duration::from_secs(90), || {
@@ -170,9 +165,9 @@ impl World {
         })
     }
 
-    /// Does the same, and waits only until its Pods and its node ports are gone.
+    /// Like [`Self::delete_namespace`], but waits only until the Pods and node ports are gone.
     ///
-    /// The namespace itself is there for 10 s more: its controller begins late and looks twice.
+    /// The namespace object remains for about 10 s, because its controller starts late and checks twice.
     pub fn vacate_namespace(&self, name: &str) -> Result<()> {
         let object = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
         self.client().delete(&object, &json!({}))?;
@@ -197,7 +192,7 @@ impl World {
         Ok(())
     }
 
-    /// Returns the address that a name has for a Pod of a namespace: that of a Pod, of a Service, or a literal one.
+    /// Resolves a Pod name, a Service name or an IP literal as a Pod in this namespace would.
     pub fn resolve(&self, namespace: &str, name: &str) -> Option<IpAddr> {
         if let Ok(address) = name.parse() {
             return Some(address);
@@ -210,7 +205,9 @@ impl World {
         service["spec"]["clusterIP"].as_str()?.parse().ok()
     }
 
-    /// Does the same where Pods may not hear SIGTERM: nobody makes new ones meanwhile, whose grace would be waited for.
+    /// Like [`Self::drain_namespace`], for Pods that may ignore SIGTERM.
+    ///
+    /// Deletes the workloads first, so that they create no replacement Pods with a full grace period.
     pub fn clear_namespace(&self, name: &str) -> Result<()> {
         for kind in ["StatefulSet", "Deployment"] {
             for set in self.client().list("apps/v1", kind, Some(name))? {
@@ -222,47 +219,47 @@ impl World {
         self.vacate_namespace(name)
     }
 
-    /// Closes a node to new Pods, or opens it.
+    /// Cordons or uncordons a node.
     pub fn cordon(&self, node: &str, closed: bool) -> Result<()> {
         let object = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}});
         self.client().patch(&object, "", &json!({"spec": {"unschedulable": closed}})).map(drop)
     }
 
-    /// Cuts a node off the network, with its address: its processes go on, and nobody hears of them.
+    /// Disconnects a node and its Pods from the network. Their processes keep running.
     pub fn cut_node(&self, node: &str) -> Result<()> {
         self.network.remove_node_address(node)?;
         self.kubelet.set_silent(node, true);
         self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.cut()))
     }
 
-    /// Connects a node again.
+    /// Reconnects a disconnected node.
     pub fn mend_node(&self, node: &str) -> Result<()> {
         self.network.restore_node_address(node)?;
         self.kubelet.set_silent(node, false);
         self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.mend()))
     }
 
-    /// Takes the power of a node away: its processes end, its address is gone, and nobody is told.
+    /// Simulates a power failure: the node's processes stop and its address disappears, without any notification.
     pub fn lose_node(&self, node: &str) -> Result<()> {
-        // The end of a process closes its connections; a machine without power says no goodbye.
+        // Disconnect first: killing a process closes its connections, which a power failure does not.
         self.cut_node(node)?;
         self.kubelet.power_off(node);
         Ok(())
     }
 
-    /// Starts a node again; its Pods get new networks.
+    /// Powers a node on again. Its Pods get new addresses.
     pub fn return_node(&self, node: &str) -> Result<()> {
         self.kubelet.power_on(node);
         self.mend_node(node)
     }
 
-    /// Makes a machine a node, unless it is one.
+    /// Registers a machine as a node, unless it already is one.
     pub fn join_node(&self, machine: (&str, &str)) -> Result<()> {
         let is_node = self.client().find(&format!("/api/v1/nodes/{}", machine.0))?.is_some();
         if is_node { Ok(()) } else { Node::from(machine).create(self.client()) }
     }
 
-    /// Makes every node as it was at the beginning, whatever a scenario has left behind.
+    /// Restores the initial nodes, powered on, connected and uncordoned.
     pub fn restore_nodes(&self) -> Result<()> {
         let spare = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE.0}});
         self.client().delete(&spare, &json!({}))?;
@@ -277,7 +274,7 @@ impl World {
         Ok(())
     }
 
-    /// Returns the real `kubectl` for this cluster.
+    /// Returns a `kubectl` command for this cluster.
     pub fn kubectl(&self) -> std::process::Command {
         self.plane.kubectl(&self.tools.kubernetes)
     }

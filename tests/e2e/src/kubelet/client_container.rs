@@ -1,4 +1,4 @@
-//! A client of a test as a container: the same root as a Pod's, without a Pod.
+//! Runs a test client in a container like that of a Pod, but without a Pod object.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -11,30 +11,30 @@ use super::root::{Identity, Mount, Root};
 use crate::sandbox::Scratch;
 use crate::tools::Tools;
 
-/// Who runs it.
+/// The UID and GID of the client process.
 pub const USER: u32 = 3000;
 
-/// Where a client is and what it sees.
+/// The network, mounts and environment of a client container.
 #[derive(Debug)]
 pub struct Place {
-    /// The file of its network namespace.
+    /// The path of the network namespace.
     pub namespace: PathBuf,
-    /// Lines of its hosts file.
+    /// Additional lines for /etc/hosts.
     pub hosts: String,
-    /// Its resolv.conf; without one it asks nobody.
+    /// The content of /etc/resolv.conf. With `None`, the file is empty.
     pub resolv_conf: Option<String>,
-    /// Folders of this machine at their own paths.
+    /// Host directories to mount at the same paths.
     pub mounts: Vec<PathBuf>,
-    /// Further variables of its environment.
+    /// Additional environment variables.
     pub variables: Vec<(String, String)>,
 }
 
-/// Returns the command that starts `java` there; arguments are appended to it.
+/// Returns a command that starts `java` in a client container. The caller can append arguments.
 pub fn java(tools: &Tools, scratch: &Scratch, name: &str, place: &Place) -> Result<Command> {
     program(tools, scratch, name, place, &["java".to_owned()])
 }
 
-/// Returns the command that starts a program there; further arguments are appended to it.
+/// Returns a command that starts a program in a client container. The caller can append arguments.
 pub fn program(
     tools: &Tools,
     scratch: &Scratch,

@@ -1,4 +1,4 @@
-//! A container as the kubelet sees it: a process that is started, watched, signalled and measured.
+//! Starts, signals and monitors the process of a container.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -17,18 +17,18 @@ use crate::sandbox::this_program;
 /// The exit code after SIGKILL.
 const KILLED: i32 = 137;
 
-/// A running container; killed when dropped.
+/// A running container. Dropping it kills the process.
 #[derive(Debug)]
 pub struct Container {
-    /// `unshare`, the parent of the container's process 1.
+    /// `unshare`, the parent of the container's PID 1.
     child: Child,
     inside: Inside,
     started: Instant,
-    /// SIGKILL was sent to the command.
+    /// Whether SIGKILL was sent to the container's main process.
     is_killed: AtomicBool,
 }
 
-/// The way into a container; after the container's end it leads nowhere.
+/// Runs commands in a container. It stops working when the container exits.
 #[derive(Clone, Debug)]
 pub struct Inside {
     parent: u32,
@@ -37,7 +37,7 @@ pub struct Inside {
 }
 
 impl Container {
-    /// Starts a container in the network namespace of its Pod; what it prints is added to `log`.
+    /// Starts a container in its Pod's network namespace, and appends its output to `log`.
     pub fn start(namespace: &Path, root: &Root, log: &Path) -> Result<Self> {
         let log = File::options().append(true).create(true).open(log)?;
         let mut command = command(namespace, root)?;
@@ -48,50 +48,49 @@ impl Container {
         Ok(Self { child, inside, started: Instant::now(), is_killed: AtomicBool::default() })
     }
 
-    /// Returns the way into it.
     pub fn inside(&self) -> &Inside {
         &self.inside
     }
 
-    /// Returns how long it has run.
+    /// Returns the time since the container started.
     pub fn age(&self) -> Duration {
         self.started.elapsed()
     }
 
-    /// Returns the exit code when it has ended: 128 and the signal when a signal ended it.
+    /// Returns the exit code if the container has exited: 128 plus the signal number if a signal killed it.
     pub fn ended(&mut self) -> Result<Option<i32>> {
-        // `unshare` ends by the signal that ended its child, but for SIGKILL: then it reports a failure of its own.
+        // `unshare` re-raises the signal that killed its child, except for SIGKILL, for which it exits with 1.
         let ended = self.child.try_wait()?.map(exit_code);
         Ok(ended.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { KILLED } else { code }))
     }
 
-    /// Sends a signal to the process of the command.
+    /// Sends a signal to the container's main process.
     pub fn signal(&self, signal: Signal) {
         if let Some(process) = self.inside.process() {
             self.is_killed.fetch_or(signal == Signal::SIGKILL, Ordering::Relaxed);
-            // Gone in between is as good as gone by the signal.
+            // A process that has already exited needs no signal.
             let _ = kill(process, signal);
         }
     }
 
-    /// Returns the most memory that the command has had resident, in KiB.
+    /// Returns the peak RSS of the main process in KiB.
     pub fn peak_memory(&self) -> Option<u64> {
         peak_memory(self.inside.process()?)
     }
 
-    /// Runs a hook inside to its end and returns what it printed.
+    /// Runs a lifecycle hook in the container and returns its stdout.
     pub fn run_inside(&self, command_line: &[String]) -> Result<Vec<u8>> {
         output(&mut self.inside.exec(command_line).context("the container has ended")?)
     }
 }
 
 impl Inside {
-    /// Returns the process of the command, seen from here; nothing before it is there or after its end.
+    /// Returns the main process's PID outside the container, or `None` if it is not running.
     pub fn process(&self) -> Option<Pid> {
         child_of(self.parent)
     }
 
-    /// Returns a command that runs another one inside, as `kubectl exec` does.
+    /// Returns a command that runs in the container, like `kubectl exec`.
     pub fn exec(&self, command_line: &[String]) -> Option<Command> {
         let mut command = Command::new("nsenter");
         command.arg(format!("--target={}", self.process()?)).args(["--all", "--root", "--wd", "--"]);
@@ -123,7 +122,7 @@ pub fn child_of(parent: u32) -> Option<Pid> {
     children.split_whitespace().next()?.parse().ok().map(Pid::from_raw)
 }
 
-/// Returns the command that starts a container; what is appended to it is appended to the container's command.
+/// Returns a command that starts a container. Appended arguments go to the container's command.
 pub fn command(namespace: &Path, root: &Root) -> Result<Command> {
     std::fs::create_dir_all(&root.folder)?;
     let description = root.folder.with_extension("json");
@@ -135,7 +134,7 @@ pub fn command(namespace: &Path, root: &Root) -> Result<Command> {
     Ok(command)
 }
 
-/// Returns the file to which a container logs.
+/// Returns the path of a container's log file.
 pub fn log_path(folder: &Path, namespace: &str, pod: &str, container: &str) -> PathBuf {
     folder.join(format!("{namespace}_{pod}_{container}.log"))
 }

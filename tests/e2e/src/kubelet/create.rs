@@ -1,4 +1,4 @@
-//! From the container of a manifest to the description that is run.
+//! Translates a container spec into a [`ContainerConfig`].
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,10 +17,10 @@ use super::spec::{self, Pod, PodSecurityContext, VolumeMount};
 use super::volumes::Keys;
 use crate::tools::Tools;
 
-/// The user of RocketMQ's images, for a manifest that names none.
+/// The UID of the RocketMQ images, used if the manifest sets no `runAsUser`.
 const IMAGE_USER: u32 = 3000;
 
-/// Returns the description of a container; its root is built on a folder of this name.
+/// Returns the runtime configuration of a container. `name` is the directory name of its root file system.
 pub fn root(
     container: &spec::Container,
     pod: &Pod,
@@ -53,7 +53,7 @@ pub fn root(
     })
 }
 
-/// Returns the file behind a container's `terminationMessagePath`.
+/// Returns the host file that is mounted at a container's `terminationMessagePath`.
 pub fn termination_log(container: &spec::Container, sandbox: &PodSandbox) -> PathBuf {
     sandbox.folder().join(format!("{}.termination-log", container.name))
 }
@@ -74,7 +74,7 @@ fn place(
     let sub_path = mount.sub_path.clone() + &environment::expand(&mount.sub_path_expr, variables);
     let source = volume.join(&sub_path);
     if !source.exists() {
-        // As a kubelet does; below a volume that cannot be written this fails.
+        // Like the real kubelet, create a missing `subPath`. This fails in a read-only volume.
         fs::create_dir_all(&source).with_context(|| format!("no subPath {sub_path} in {}", mount.name))?;
     }
     Ok(Mount { source, target: PathBuf::from(&mount.mount_path), read_only: mount.read_only })
@@ -95,7 +95,7 @@ fn identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Resu
     })
 }
 
-/// Returns what the probes of a container ask.
+/// Returns the target of a container's probes.
 pub fn probe_target(container: &Container, sandbox: &PodSandbox) -> Target {
     Target { namespace: sandbox.namespace(), address: sandbox.address().into(), inside: container.inside().clone() }
 }

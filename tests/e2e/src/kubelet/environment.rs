@@ -1,4 +1,4 @@
-//! The environment and the command line of a container: values, downward API, `$(NAME)`.
+//! Builds a container's environment and command line, with the downward API and `$(NAME)` expansion.
 
 use std::collections::BTreeMap;
 
@@ -7,16 +7,14 @@ use anyhow::{Context, Result, bail};
 use super::spec::{Container, EnvSource, KeyRef, Pod};
 use super::volumes::{Data, Keys};
 
-/// What is known of a Pod only when it runs.
+/// The downward API fields that are known only at run time.
 #[derive(Clone, Debug)]
 pub struct Running {
-    /// Its own address.
     pub pod_address: String,
-    /// That of its node.
     pub node_address: String,
 }
 
-/// Returns the variables of a container in their order, those of the image first.
+/// Returns a container's environment variables. Those of the manifest override those of the image.
 pub fn variables(
     image: Vec<(String, String)>,
     container: &Container,
@@ -40,7 +38,7 @@ pub fn variables(
     Ok(all.into_iter().collect())
 }
 
-/// Returns the command line with its variables put in.
+/// Returns the command line with `$(NAME)` references expanded.
 pub fn command_line(container: &Container, variables: &[(String, String)]) -> Result<Vec<String>> {
     if container.command.is_empty() {
         bail!("container {} relies on the image's entrypoint, which no judge knows", container.name);
@@ -78,7 +76,7 @@ fn field(path: &str, pod: &Pod, running: &Running) -> Result<String> {
     })
 }
 
-/// Puts variables in as Kubernetes does: `$(NAME)` when it is known, `$$` for a dollar, anything else as it is.
+/// Expands variables as Kubernetes does: `$(NAME)` if it is defined, and `$$` as `$`. Other text is unchanged.
 pub fn expand(text: &str, known: &BTreeMap<String, String>) -> String {
     let mut out = String::new();
     let mut rest = text;

@@ -1,4 +1,4 @@
-//! What stands for a container image: folders of this machine at the places where the image has them.
+//! Simulates container images with host directories that are mounted at the image's paths.
 
 use std::path::{Path, PathBuf};
 
@@ -7,31 +7,31 @@ use serde::{Deserialize, Serialize};
 
 use crate::tools::Tools;
 
-/// Images that nobody publishes as jars: their Pods stay unstarted and are listed by name.
+/// Images that are not published as jars. Their Pods stay Pending, and the run lists them.
 const NOT_RUNNABLE: [&str; 3] = ["rocketmq-dashboard", "rocketmq-console", "rocketmq-exporter"];
 
-/// How an image is run.
+/// A simulated image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Image {
-    /// RocketMQ of this version.
+    /// A RocketMQ image.
     RocketMq(Content),
-    /// For this one no artifact can be had.
+    /// An image whose content is not available to the tests.
     NotRunnable,
 }
 
 /// The content of a RocketMQ image.
 #[derive(Clone, Debug, Deserialize, Serialize, PartialEq, Eq)]
 pub struct Content {
-    /// Where RocketMQ is in the image.
+    /// `ROCKETMQ_HOME` in the image.
     pub home: PathBuf,
-    /// The jars, on this machine.
+    /// The host directory of the jars.
     pub jars: PathBuf,
-    /// The JDK, on this machine and in the image.
+    /// The JDK's path, which is the same on the host and in the image.
     pub java_home: PathBuf,
 }
 
 impl Image {
-    /// Returns what an image reference stands for.
+    /// Resolves an image reference.
     pub fn find(reference: &str, tools: &Tools) -> Result<Self> {
         let name = reference.split('@').next().unwrap_or_default();
         let (repository, tag) = match name.rsplit_once(':') {
@@ -51,9 +51,9 @@ impl Image {
 }
 
 impl Content {
-    /// Returns the variables that the image sets.
+    /// Returns the environment variables of the image.
     ///
-    /// `JDK_JAVA_OPTIONS` carries what only this machine needs, and no manifest ever should: RocketMQ 4.9 was made for
+    /// `JDK_JAVA_OPTIONS` holds options that only the tests need, and that no manifest should set. RocketMQ 4.9 targets
     /// JDK 8, whose options differ, and many JVMs share two cores here.
     pub fn environment(&self) -> Vec<(String, String)> {
         let path =
@@ -69,8 +69,8 @@ impl Content {
     }
 }
 
-/// The quick compiler alone starts a dozen JVMs soonest. The certificate that each server makes for itself takes it four
-/// seconds: charts of others leave that on. What a manifest says of TLS counts more.
+/// Using only the C1 compiler starts a dozen JVMs fastest. TLS is disabled because each server needs four seconds to
+/// generate a self-signed certificate, which third-party charts leave on. TLS options in a manifest take precedence.
 const JDK_JAVA_OPTIONS: &str = "--add-opens=java.base/java.nio=ALL-UNNAMED \
     --add-opens=java.base/java.lang=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED \
     --add-exports=java.base/sun.nio.ch=ALL-UNNAMED -XX:TieredStopAtLevel=1 -Dtls.server.mode=disabled";

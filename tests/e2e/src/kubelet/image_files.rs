@@ -1,8 +1,7 @@
-//! What stands for the small files of an image: its start scripts and its log configuration.
+//! Substitutes for the start scripts and logging configuration of the RocketMQ image.
 //!
-//! The scripts are our own. Like those of the images they stay in front of Java, one behind the other, without `exec`:
-//! SIGTERM reaches a shell that is the first process, and no further. They give Java no option but those of the
-//! manifest, since those of the images are for JDK 8.
+//! Like the image's scripts, these call each other and Java without `exec`. SIGTERM therefore reaches the shell that is
+//! PID 1, but not the JVM. They pass only the manifest's JVM options, because those of the image require JDK 8.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -10,7 +9,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-/// Each server with its class.
+/// The start script and main class of each server.
 const SERVERS: [(&str, &str); 2] = [
     ("mqnamesrv", "org.apache.rocketmq.namesrv.NamesrvStartup"),
     ("mqbroker", "org.apache.rocketmq.broker.BrokerStartup"),
@@ -21,13 +20,13 @@ const RUN_SERVER: &str = r#"#!/bin/sh
 exit $?
 "#;
 
-/// Our roots have no `passwd`, from which Java would know the home of its user.
+/// Sets `user.home` explicitly, so that Java does not depend on /etc/passwd.
 const MQADMIN: &str = r#"#!/bin/sh
 exec java -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -cp "$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*" \
   org.apache.rocketmq.tools.command.MQAdminStartup "$@"
 "#;
 
-/// Writes them below the home of RocketMQ in a root that is built.
+/// Writes the files under `ROCKETMQ_HOME` in a container's root file system.
 pub fn write(home: &Path) -> Result<()> {
     let (bin, conf) = (home.join("bin"), home.join("conf"));
     fs::create_dir_all(&bin).and_then(|()| fs::create_dir_all(&conf)).context("cannot make the folders of an image")?;
@@ -39,7 +38,7 @@ pub fn write(home: &Path) -> Result<()> {
             &format!("#!/bin/sh\nsh \"$ROCKETMQ_HOME/bin/runserver.sh\" {class} \"$@\"\nexit $?\n"),
         )?;
     }
-    // Without their file brokers and name servers of 4.9 end at once, and `mqadmin` does. RocketMQ 5 has other names.
+    // Without these files, `mqadmin` and the servers of 4.9 exit at startup. RocketMQ 5 uses other file names.
     for name in ["broker", "namesrv", "tools"] {
         for file in [format!("logback_{name}.xml"), format!("rmq.{name}.logback.xml")] {
             fs::write(conf.join(file), LOGBACK.replace("{name}", name))?;

@@ -1,12 +1,12 @@
-//! The Pods of a run as scenarios see them, and a small simulated kubelet that runs them on all nodes.
+//! A small simulated kubelet that runs the Pods of all nodes, and gives scenarios access to them.
 //!
-//! Flow: a watch of Pods makes one [`pods::Entry`] and one thread ([`worker`]) for each Pod; the worker prepares network,
-//! volumes and environment, starts containers ([`container`], which become their command in [`root`]), probes them and
-//! patches the status. It reads its orders from the API server only; a test can hold, kill and cut what it runs.
+//! Flow: a Pod watch creates one [`pods::PodHandle`] and one [`worker`] thread for each Pod. The worker prepares the
+//! network, volumes and environment, starts the containers ([`container`], [`runtime`]), probes them and patches the
+//! status. It reads Pod specs only from the API server. A test can hold down, kill or disconnect a Pod.
 //!
-//! On real nodes it runs nothing: [`observer`] fills the same entries from the status that the real kubelets report.
+//! On real nodes it runs nothing: [`observer`] fills the same handles from the status that the real kubelets report.
 //!
-//! **Invariant:** a field of a Pod that is not honoured is a failure of the run, never passed over ([`spec`]).
+//! **Invariant:** an unsupported Pod field fails the run; it is never silently ignored ([`spec`]).
 
 pub mod client_container;
 pub mod container;
@@ -43,7 +43,7 @@ use image::Image;
 use pods::{Ended, Entry};
 use worker::Worker;
 
-/// What stands beside a broker.
+/// The name of the broker's sidecar container.
 const COORDINATOR: &str = "coordinator";
 
 /// The kubelet of all nodes of a run.
@@ -52,7 +52,7 @@ pub struct Kubelet {
     shared: Arc<Shared>,
 }
 
-/// What all workers share.
+/// The state that all workers share.
 #[derive(Debug)]
 pub struct Shared {
     client: Client,
@@ -70,7 +70,7 @@ struct State {
     /// The address of each node.
     nodes: BTreeMap<String, String>,
     down: BTreeSet<String>,
-    /// Nodes whose kubelet does not reach the API server.
+    /// Nodes whose kubelet cannot reach the API server.
     silent: BTreeSet<String>,
     failures: Vec<String>,
     notes: Vec<String>,
@@ -79,7 +79,7 @@ struct State {
 }
 
 impl Kubelet {
-    /// Starts it; containers log to files in `logs`.
+    /// Starts the kubelet. Containers log to files in `logs`.
     pub fn start(
         client: &Client,
         tools: &Tools,
@@ -102,22 +102,22 @@ impl Kubelet {
         Ok(Self { shared })
     }
 
-    /// Tells it of a node and its address.
+    /// Registers a node and its address.
     pub fn add_node(&self, name: &str, address: &str) {
         self.shared.state().nodes.insert(name.to_owned(), address.to_owned());
     }
 
-    /// Takes the power from a node: its processes end at once, its status is no longer reported.
+    /// Powers a node off: its processes are killed, and its status is no longer reported.
     pub fn power_off(&self, node: &str) {
         self.shared.state().down.insert(node.to_owned());
     }
 
-    /// Gives it back: the Pods of the node are started again with new addresses.
+    /// Powers a node on: its Pods restart with new addresses.
     pub fn power_on(&self, node: &str) {
         self.shared.state().down.remove(node);
     }
 
-    /// Cuts the kubelet of a node off the API server, or connects it again; its Pods go on.
+    /// Disconnects a node's kubelet from the API server, or reconnects it. Its Pods keep running.
     pub fn set_silent(&self, node: &str, silent: bool) {
         let mut state = self.shared.state();
         if silent {
@@ -127,7 +127,7 @@ impl Kubelet {
         };
     }
 
-    /// Returns true while nothing is reported of a node.
+    /// Returns true while a node reports no status, because it is disconnected or powered off.
     pub fn is_silent(&self, node: &str) -> bool {
         self.shared.is_silent(node)
     }
@@ -153,32 +153,32 @@ impl Kubelet {
         pods.filter(|pod| pod.node == node).cloned().collect()
     }
 
-    /// Returns the containers that have ended since the last call of this.
+    /// Returns and clears the history of terminated containers.
     pub fn take_history(&self) -> Vec<Ended> {
         std::mem::take(&mut self.shared.state().history)
     }
 
-    /// Returns how the last container of a Pod ended, since the last call of [`Self::take_history`].
+    /// Returns the latest container termination of a Pod since the last call of [`Self::take_history`].
     pub fn ended(&self, uid: &str) -> Option<Ended> {
         self.shared.state().history.iter().rfind(|ended| ended.uid == uid).cloned()
     }
 
-    /// Returns what happened since the last call of this that was no failure.
+    /// Returns and clears the non-fatal events.
     pub fn take_notes(&self) -> Vec<String> {
         std::mem::take(&mut self.shared.state().notes)
     }
 
-    /// Returns the images for which no artifact can be had.
+    /// Returns the images that Pods requested and that the tests cannot run.
     pub fn not_runnable(&self) -> Vec<String> {
         self.shared.state().not_runnable.iter().cloned().collect()
     }
 
-    /// Returns the folder of the containers' logs.
+    /// Returns the directory of the container logs.
     pub fn logs(&self) -> PathBuf {
         self.shared.logs.clone()
     }
 
-    /// Fails when the kubelet could not do what a manifest asks.
+    /// Fails if the kubelet could not implement a manifest.
     pub fn check(&self) -> Result<()> {
         match self.shared.state().failures.first() {
             None => Ok(()),
@@ -223,7 +223,7 @@ impl Shared {
         self.state().notes.push(note.to_owned());
     }
 
-    /// What stands beside a server has no end of its own that counts.
+    /// Records a container termination, except for the coordinator sidecar.
     fn remember(&self, ended: Ended) {
         if ended.container != COORDINATOR {
             self.state().history.push(ended);
@@ -233,7 +233,7 @@ impl Shared {
     fn report_status(&self, entry: &Entry, status: &Value) -> Result<()> {
         let patch = json!({"metadata": {"uid": entry.uid}, "status": status});
         match self.client.patch(&entry.object(), "/status", &patch) {
-            // The Pod went, or another one has its name.
+            // The Pod was deleted, or replaced by one with the same name.
             Err(error) if [404, 409].iter().any(|status| crate::plane::client::is_refused_with(&error, *status)) => {
                 Ok(())
             }
@@ -241,7 +241,7 @@ impl Shared {
         }
     }
 
-    /// Follows the Pods until the run ends; a watch that breaks off is begun again.
+    /// Watches Pods until the run ends, and restarts the watch when it breaks.
     fn watch(self: Arc<Self>) {
         while !self.ended.load(Ordering::Relaxed) {
             self.forget_deleted();
@@ -256,7 +256,7 @@ impl Shared {
         }
     }
 
-    /// What was deleted between two watches is told by neither.
+    /// Drops the Pods that were deleted between two watches, because neither watch reports them.
     fn forget_deleted(&self) {
         let Ok(all) = self.client.list("v1", "Pod", None) else { return };
         let is_there = |uid: &String| all.iter().any(|pod| pod["metadata"]["uid"] == **uid);
@@ -306,7 +306,7 @@ impl Shared {
         Ok(None)
     }
 
-    /// A Pod whose image cannot be had stays as it does on a node without a way to the registry.
+    /// Keeps a Pod with an unavailable image in `ErrImagePull`, as on a node that cannot reach the registry.
     fn leave_unstarted(&self, entry: &Entry, object: &Value, image: &str) -> Result<()> {
         self.state().not_runnable.insert(image.to_owned());
         let name = &object["spec"]["containers"][0]["name"];

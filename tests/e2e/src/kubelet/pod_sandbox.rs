@@ -1,4 +1,4 @@
-//! What the containers of a Pod share: its network namespace and its names.
+//! The resources that the containers of a Pod share: the network namespace and the name resolution files.
 
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use super::spec::Pod;
 use crate::network::Host;
 use crate::network::dns::{DOMAIN, resolv_conf};
 
-/// The shared part of a running Pod; its network goes when it is dropped.
+/// The sandbox of a running Pod. Dropping it removes the Pod's network.
 #[derive(Debug)]
 pub struct PodSandbox {
     host: Arc<Host>,
@@ -24,7 +24,7 @@ pub struct PodSandbox {
 }
 
 impl PodSandbox {
-    /// Makes the network of a Pod and the files that tell it its names.
+    /// Creates a Pod's network namespace, `hosts` and `resolv.conf`.
     pub fn new(shared: &Shared, entry: &Entry, pod: &Pod, folder: &Path) -> Result<Self> {
         let node_address = shared.node_address(&entry.node)?;
         let (host, address) = if pod.spec.host_network {
@@ -41,33 +41,30 @@ impl PodSandbox {
         Ok(Self { host, address, folder: folder.to_owned(), hostname, node_address })
     }
 
-    /// Returns the address of the Pod.
     pub fn address(&self) -> Ipv4Addr {
         self.address
     }
 
-    /// Returns the address of its node.
     pub fn node_address(&self) -> &str {
         &self.node_address
     }
 
-    /// Returns the file of its network namespace.
+    /// Returns the path of the Pod's network namespace.
     pub fn namespace(&self) -> PathBuf {
         self.host.namespace().into()
     }
 
-    /// Returns the folder of its files.
+    /// Returns the directory of the Pod's files.
     pub fn folder(&self) -> &Path {
         &self.folder
     }
 
-    /// Returns its host name.
     pub fn hostname(&self) -> &str {
         &self.hostname
     }
 }
 
-/// A Pod that comes back on a node has another network than before.
+/// Returns a unique name, so that a Pod gets a new network namespace when its node restarts.
 fn network_name(uid: &str) -> String {
     static NEXT: AtomicU32 = AtomicU32::new(0);
     format!("{uid}-{}", NEXT.fetch_add(1, Ordering::Relaxed))

@@ -1,4 +1,4 @@
-//! What the kubelet and the tests know together of each Pod.
+//! The per-Pod state that the kubelet shares with the scenarios.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -14,25 +14,22 @@ use super::container::Inside;
 use super::status::{Slot, is_unready};
 use crate::network::Host;
 
-/// One Pod that was bound to a node.
+/// A Pod that is bound to a node. Scenarios use it to inspect the Pod and to inject faults.
 #[derive(Debug)]
 pub struct Entry {
-    /// Its namespace.
     pub namespace: String,
-    /// Its name.
     pub name: String,
-    /// Its uid: a Pod of the same name that comes later is another one.
+    /// Distinguishes this Pod from a replacement with the same name.
     pub uid: String,
-    /// The node to which it is bound.
     pub node: String,
-    /// The object is no longer there.
+    /// The Pod object no longer exists.
     pub gone: AtomicBool,
-    /// The test wants that no container of it is started.
+    /// The test prevents the Pod's containers from starting.
     pub(super) held: AtomicBool,
     asked_to_kill: AtomicBool,
-    /// A signal for all that it runs: SIGSTOP or SIGCONT.
+    /// A pending SIGSTOP or SIGCONT for all containers, or 0.
     asked_to_pause: AtomicI32,
-    /// The API server says that it is not ready.
+    /// The Pod's `Ready` condition on the API server is false.
     called_unready: AtomicBool,
     deletion: Mutex<Option<u64>>,
     view: Mutex<View>,
@@ -42,44 +39,41 @@ pub struct Entry {
     container_ids: Mutex<Vec<String>>,
 }
 
-/// What a test may look at.
+/// The state of a Pod at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct View {
-    /// The address, once it has one.
+    /// The Pod IP, once it is assigned.
     pub address: Option<Ipv4Addr>,
-    /// All containers run.
+    /// All containers are running.
     pub is_running: bool,
-    /// The probes say ready.
+    /// All containers pass their readiness probes.
     pub is_ready: bool,
-    /// How often containers were started again.
+    /// The total restart count of the containers.
     pub restarts: u32,
-    /// Why a container does not run.
+    /// The reason why a container is waiting.
     pub waiting: Option<String>,
-    /// The volumes as folders of this machine.
+    /// The host directory of each volume.
     pub volumes: BTreeMap<String, PathBuf>,
-    /// The way into the container that was started last.
+    /// Runs commands in the most recently started container, other than the coordinator.
     pub inside: Option<Inside>,
 }
 
-/// A container that has ended.
+/// A terminated container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ended {
-    /// Its Pod.
     pub pod: String,
-    /// The uid of that.
     pub uid: String,
-    /// Its name.
     pub container: String,
     /// 143 after SIGTERM, 137 after SIGKILL.
     pub exit_code: i32,
-    /// The RocketMQ store had its `abort` file: the next start recovers.
+    /// The RocketMQ store still had its `abort` file, so the next start runs crash recovery.
     pub left_abort: bool,
-    /// The most memory that it had resident, in KiB.
+    /// The peak RSS in KiB.
     pub peak_memory: u64,
 }
 
 impl Entry {
-    /// Returns the entry of a Pod that is bound; nothing for one that is not.
+    /// Returns a handle for a Pod object, or `None` if the Pod is not bound to a node.
     pub fn of(object: &Value) -> Option<Self> {
         let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).map(str::to_owned);
         Some(Self {
@@ -100,7 +94,7 @@ impl Entry {
         })
     }
 
-    /// Notes what the API server says of it.
+    /// Updates readiness and deletion state from the API server's object.
     pub fn observe(&self, object: &Value) {
         self.called_unready.store(is_unready(&object["status"]), Ordering::Relaxed);
         if object["metadata"]["deletionTimestamp"].is_string() {
@@ -109,37 +103,37 @@ impl Entry {
         }
     }
 
-    /// Returns true when the API server says that it is not ready, whoever wrote that.
+    /// Returns true if the Pod's `Ready` condition on the API server is false, regardless of which component set it.
     pub fn is_called_unready(&self) -> bool {
         self.called_unready.load(Ordering::Relaxed)
     }
 
-    /// Returns true when it is to be stopped.
+    /// Returns true if the Pod has a deletion timestamp.
     pub fn is_deleted(&self) -> bool {
         self.grace().is_some()
     }
 
-    /// Returns the seconds that a deletion gives.
+    /// Returns the deletion grace period in seconds, if the Pod is being deleted.
     pub fn grace(&self) -> Option<u64> {
         *self.deletion.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Keeps its containers from being started again.
+    /// Prevents the Pod's containers from restarting.
     pub fn hold(&self) {
         self.held.store(true, Ordering::Relaxed);
     }
 
-    /// Lets them be started again.
+    /// Undoes [`Self::block_restart`].
     pub fn release(&self) {
         self.held.store(false, Ordering::Relaxed);
     }
 
-    /// Asks that its processes be killed as by a crash.
+    /// Requests SIGKILL for all containers, to simulate a crash.
     pub fn kill(&self) {
         self.asked_to_kill.store(true, Ordering::Relaxed);
     }
 
-    /// Stops its processes where they are, or lets them go on.
+    /// Requests SIGSTOP or SIGCONT for all containers.
     pub fn freeze(&self, is_frozen: bool) {
         self.asked_to_pause.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
     }
@@ -152,12 +146,11 @@ impl Entry {
         self.asked_to_kill.swap(false, Ordering::Relaxed)
     }
 
-    /// Returns what is known of it now.
     pub fn view(&self) -> View {
         self.view.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Returns its network, while it has one.
+    /// Returns the Pod's network endpoint. Fails if it has none.
     pub fn host(&self) -> Result<Arc<Host>> {
         let host = self.host.lock().unwrap_or_else(PoisonError::into_inner).upgrade();
         host.with_context(|| format!("Pod {} has no network", self.name))
@@ -167,7 +160,7 @@ impl Entry {
         *self.host.lock().unwrap_or_else(PoisonError::into_inner) = Arc::downgrade(host);
     }
 
-    /// Returns the most memory that one of its containers had resident, in KiB.
+    /// Returns the highest peak RSS of the Pod's containers in KiB.
     pub fn peak_memory(&self) -> u64 {
         self.peak_memory.load(Ordering::Relaxed)
     }
@@ -201,7 +194,7 @@ impl Entry {
         view.inside = Some(inside.clone());
     }
 
-    /// Returns what names the object.
+    /// Returns a minimal object that identifies the Pod in API requests.
     pub fn object(&self) -> Value {
         let metadata = json!({"name": self.name, "namespace": self.namespace});
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata})

@@ -1,8 +1,7 @@
-//! Probes: the kubelet's questions to a container, asked ten times as often as the manifest says, unless it is a
-//! command.
+//! Startup, liveness and readiness probes. TCP probes run ten times as often as the manifest specifies.
 //!
-//! A liveness or readiness probe then also gives up ten times as early. A startup probe does not: a dozen JVMs that
-//! boot on two cores take as long as one does on a disk full of messages.
+//! TCP liveness and readiness probes therefore also fail ten times sooner. Startup probes do not: a dozen JVMs on two
+//! cores start as slowly as one broker with a full disk.
 
 use std::fs::File;
 use std::net::{IpAddr, SocketAddr, TcpStream};
@@ -20,34 +19,34 @@ use nix::sys::signal::{Signal, kill};
 use super::container::{Inside, child_of};
 use super::spec;
 
-/// Times in manifests are for machines that run for years; here they are divided by this.
+/// The factor by which initial delays and TCP probe periods are shortened.
 pub const SCALE: u32 = 10;
 
-/// What the probes of one container have found; shared with the thread that asks.
+/// The probe results of one container, shared with the probing thread.
 #[derive(Debug, Default)]
 pub struct Findings {
     /// The startup probe has succeeded, or there is none.
     pub started: AtomicBool,
-    /// The readiness probe says ready, or there is none and it has started.
+    /// The readiness probe succeeds, or the container has started and has no readiness probe.
     pub ready: AtomicBool,
-    /// The startup or the liveness probe has given up.
+    /// The startup or liveness probe has reached its failure threshold.
     pub failed: AtomicBool,
     ended: AtomicBool,
 }
 
-/// The thread that probes one container; it ends with this value.
+/// The thread that probes one container. Dropping this stops it.
 #[derive(Debug)]
 pub struct Prober(Arc<Findings>);
 
-/// What is asked.
+/// The container to probe.
 #[derive(Debug)]
 pub struct Target {
-    /// The network namespace of the Pod. Probes are asked in it, so that a cut network is no failed probe: a kubelet is
-    /// on the same node.
+    /// The Pod's network namespace. Probes run inside it, so that a network partition does not fail them: a real
+    /// kubelet is on the same node.
     pub namespace: PathBuf,
     /// The address of the Pod.
     pub address: IpAddr,
-    /// The way to where commands are run.
+    /// Runs exec probes.
     pub inside: Inside,
 }
 
@@ -65,7 +64,7 @@ impl Prober {
         Ok(Self(findings))
     }
 
-    /// Returns what has been found so far.
+    /// Returns the current results.
     pub fn findings(&self) -> &Findings {
         &self.0
     }
@@ -83,7 +82,7 @@ struct Questions {
     readiness: Option<Question>,
 }
 
-/// One probe with its count of equal answers.
+/// A probe with its counts of consecutive successes and failures.
 struct Question {
     probe: spec::Probe,
     port: Option<u16>,
@@ -111,13 +110,13 @@ impl Question {
         self
     }
 
-    /// Asks when it is time to; the verdict once the threshold is reached.
+    /// Runs the probe if it is due. Returns the result once a threshold is reached.
     fn ask(&mut self, target: &Target) -> Option<bool> {
         if Instant::now() < self.next {
             return None;
         }
         let healthy = self.is_healthy(target);
-        // A command is asked as often as the manifest says: what it does may count.
+        // Exec probes keep the manifest's period, because their commands may have side effects.
         let period = Duration::from_secs(self.probe.period_seconds.into());
         self.next = Instant::now() + if self.port.is_some() { period / SCALE } else { period };
         (self.successes, self.failures) = if healthy { (self.successes + 1, 0) } else { (0, self.failures + 1) };
@@ -150,7 +149,7 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
             Err(_) => break,
         }
     }
-    // `nsenter` passes no signal on, and what it leaves behind would keep the Pod from ending.
+    // `nsenter` forwards no signals, and an orphaned probe process would keep the Pod from terminating.
     match child_of(child.id()) {
         Some(asked) => drop(kill(asked, Signal::SIGKILL)),
         None => drop(child.kill()),

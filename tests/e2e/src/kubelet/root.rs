@@ -1,8 +1,8 @@
-//! The inside of a container: its root file system, its user, its command as process 1.
+//! A minimal container runtime: it builds the root file system, switches user and runs the command as PID 1.
 //!
-//! This runs as a process of its own (`e2e container FILE`), already in the namespaces of the container, and becomes
-//! the command. The root is a tmpfs with the machine's `/usr` and the image's folders bound into it, so that nothing
-//! else of the machine shows through.
+//! This code runs as a separate process (`e2e container FILE`) in the container's namespaces, and then execs the
+//! command. The root is a tmpfs with bind mounts of the host's `/usr` and the image's directories, which hides the rest
+//! of the host.
 
 use std::fs;
 use std::os::unix::fs::{PermissionsExt, chown, symlink};
@@ -19,57 +19,47 @@ use super::image::Content;
 use super::image_files;
 use crate::sandbox::tmpfs;
 
-/// The subcommand that reads a [`Root`] and becomes its command.
+/// The subcommand that reads a [`ContainerConfig`] and execs its command.
 pub const CONTAINER: &str = "container";
 
-/// The user of RocketMQ's images.
+/// The UID of the RocketMQ images.
 const IMAGE_USER: u32 = 3000;
 
-/// Everything that makes a container.
+/// The runtime configuration of a container.
 #[derive(Debug, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Root {
-    /// An empty folder on which the root is built.
+    /// The empty directory in which the root file system is built.
     pub folder: PathBuf,
-    /// The host name.
     pub hostname: String,
-    /// The image.
     pub image: Content,
-    /// The volumes.
     pub mounts: Vec<Mount>,
-    /// `hosts` and `resolv.conf` are in this folder.
+    /// The directory that contains `hosts` and `resolv.conf`.
     pub network_files: PathBuf,
-    /// Nothing but volumes can be written.
+    /// `readOnlyRootFilesystem`: only volumes are writable.
     pub read_only: bool,
-    /// Who runs the command, and how.
     pub identity: Identity,
-    /// The command.
     pub command_line: Vec<String>,
-    /// Its environment.
     pub variables: Vec<(String, String)>,
-    /// Its folder.
     pub working_dir: PathBuf,
 }
 
-/// A volume in its place.
+/// A bind mount of a volume.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Mount {
-    /// On this machine.
+    /// The path on the host.
     pub source: PathBuf,
-    /// In the container.
+    /// The path in the container.
     pub target: PathBuf,
-    /// Not to be written.
     pub read_only: bool,
 }
 
-/// The user of a process and what it may do.
+/// The user, groups and privileges of a process.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Identity {
-    /// The user.
     pub user: u32,
-    /// Its group.
     pub group: u32,
     /// The supplementary groups.
     pub groups: Vec<u32>,
@@ -80,7 +70,7 @@ pub struct Identity {
 }
 
 impl Identity {
-    /// Returns a command that runs another one as this identity.
+    /// Wraps a command line in `setpriv`, so that it runs with this identity.
     pub fn command(&self, command_line: &[String]) -> Command {
         let mut command = Command::new("/usr/bin/setpriv");
         command.arg(format!("--reuid={}", self.user)).arg(format!("--regid={}", self.group));
@@ -100,7 +90,7 @@ impl Identity {
     }
 }
 
-/// Reads the description of a container and becomes its command, with more arguments.
+/// Reads a [`ContainerConfig`], builds the container, and execs its command with additional arguments.
 pub fn become_container(file: &Path, more: &[String]) -> Result<()> {
     let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
     let mut root: Root = serde_json::from_str(&text).context("no description of a container")?;
@@ -137,12 +127,12 @@ fn build(root: &Root) -> Result<()> {
     Ok(())
 }
 
-/// Returns the place of an absolute path of the container while its root is built.
+/// Maps an absolute path in the container to its host path while the root is being built.
 fn inside(folder: &Path, path: &Path) -> PathBuf {
     folder.join(path.strip_prefix("/").unwrap_or(path))
 }
 
-/// On most systems these are links into `/usr`; elsewhere folders of their own.
+/// Shares `/bin`, `/lib` or a similar host directory. On most systems it is a symlink into `/usr`.
 fn share_system_folder(folder: &Path, name: &str) -> Result<()> {
     let machine = Path::new("/").join(name);
     if let Ok(target) = fs::read_link(&machine) {
@@ -159,7 +149,7 @@ fn build_etc(folder: &Path, network_files: &Path) -> Result<()> {
     for name in ["hosts", "resolv.conf"] {
         bind(&network_files.join(name), &etc.join(name), true)?;
     }
-    // Debian's JDK links its configuration into /etc, and `awk` and others are alternatives.
+    // Debian's JDK has symlinks into /etc, and programs such as `awk` resolve through /etc/alternatives.
     let entries = fs::read_dir("/etc").context("cannot list /etc")?;
     for entry in entries {
         let name = entry?.file_name();
@@ -183,7 +173,7 @@ fn build_dev(dev: &Path) -> Result<()> {
     tmpfs(&shared, "mode=1777,size=64m")
 }
 
-/// The image's own part: RocketMQ with its jars, and what stands for its scripts and its log configuration.
+/// Adds the image's content: the RocketMQ jars, the start scripts and the logging configuration.
 fn build_image(folder: &Path, image: &Content) -> Result<()> {
     let home = inside(folder, &image.home);
     bind(&image.jars, &home.join("lib"), true)?;
@@ -192,7 +182,7 @@ fn build_image(folder: &Path, image: &Content) -> Result<()> {
     chown(&user_home, Some(IMAGE_USER), Some(IMAGE_USER)).context("cannot give /home/rocketmq to its user")
 }
 
-/// Makes the built folder the root, and drops the machine's.
+/// Pivots to the new root and unmounts the host's.
 fn enter(root: &Root) -> Result<()> {
     let old = make_folder(&root.folder.join(".machine"))?;
     chdir(&root.folder)?;
@@ -212,7 +202,7 @@ fn make_folder(path: &Path) -> Result<PathBuf> {
     Ok(path.to_owned())
 }
 
-/// Binds a file or a folder to a place, which is made.
+/// Bind-mounts a file or directory, and creates the mount point.
 fn bind(source: &Path, target: &Path, read_only: bool) -> Result<()> {
     bind_as_is(source, target)?;
     if read_only {

@@ -1,15 +1,14 @@
-//! The fields of a Pod that this kubelet honours; any other field is an error, so that none is passed over in silence.
+//! The Pod fields that the simulated kubelet supports. Any other field is an error, so none is silently ignored.
 //!
-//! **Without effect here:** seccomp profiles, image pull policy and secrets (images are folders), resource limits (peak
-//! memory is measured instead), tokens of service accounts (their folder is empty), the variables of
-//! service links, and everything that only the scheduler reads.
+//! **Accepted without effect:** seccomp profiles, image pull policy and pull secrets (images are directories), resource
+//! limits (peak memory is measured instead), service account tokens (their directory is empty), service link variables,
+//! and all fields that only the scheduler reads.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-/// A whole Pod.
 #[derive(Debug, Deserialize)]
 pub struct Pod {
     pub metadata: Metadata,
@@ -18,7 +17,6 @@ pub struct Pod {
     pub status: PodStatus,
 }
 
-/// What a Pod is called.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Metadata {
@@ -31,7 +29,7 @@ pub struct Metadata {
     pub annotations: BTreeMap<String, String>,
 }
 
-/// What others have written of a Pod's state.
+/// The part of the status that other components have written.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PodStatus {
@@ -49,7 +47,7 @@ pub struct PodSpec {
     pub containers: Vec<Container>,
     pub restart_policy: RestartPolicy,
     pub termination_grace_period_seconds: u64,
-    /// Read for its values: every Pod here asks the DNS of the cluster.
+    /// Only validated: every Pod uses the cluster DNS.
     #[serde(rename = "dnsPolicy")]
     _dns_policy: DnsPolicy,
     pub service_account_name: Option<String>,
@@ -70,7 +68,7 @@ pub struct PodSpec {
     _enable_service_links: Option<IgnoredAny>,
     #[serde(rename = "imagePullSecrets")]
     _image_pull_secrets: Option<IgnoredAny>,
-    // The scheduler's.
+    // Read only by the scheduler.
     #[serde(rename = "affinity")]
     _affinity: Option<IgnoredAny>,
     #[serde(rename = "schedulerName")]
@@ -191,7 +189,7 @@ pub struct Port {
     pub name: Option<String>,
     #[serde(rename = "containerPort")]
     pub number: u16,
-    /// The scheduler's: it keeps two of one number apart.
+    /// Read only by the scheduler, which avoids host port conflicts.
     #[serde(rename = "hostPort")]
     _on_host: Option<IgnoredAny>,
     #[serde(rename = "protocol")]
@@ -305,7 +303,7 @@ pub enum VolumeSource {
     Projected(ProjectedVolume),
 }
 
-/// Secrets are projected; tokens of service accounts and what lies beside them are left out.
+/// Only Secrets are projected. Service account tokens and other sources are omitted.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct ProjectedVolume {
@@ -355,7 +353,7 @@ pub struct Item {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct EmptyDir {
-    /// Every one lies in memory here.
+    /// Ignored: every `emptyDir` is in memory here.
     #[serde(rename = "medium")]
     _medium: Option<IgnoredAny>,
     pub size_limit: Option<String>,
@@ -376,7 +374,7 @@ pub struct HostPath {
 }
 
 impl Container {
-    /// Returns the number of a port that a probe names.
+    /// Resolves a probe's port reference to a port number.
     pub fn port(&self, reference: &PortReference) -> Option<u16> {
         match reference {
             PortReference::Number(number) => Some(*number),

@@ -9,40 +9,38 @@ use super::container::Container;
 use super::probe::Prober;
 use super::spec::{self, RestartPolicy};
 
-/// What has become of one container of a Pod.
+/// The state of one container of a Pod, across restarts.
 #[derive(Debug)]
 pub struct Slot {
-    /// What is to be run.
     pub spec: spec::Container,
-    /// The running one, with the thread that probes it.
+    /// The running instance and its prober.
     pub running: Option<(Container, Prober)>,
-    /// Since when it runs.
+    /// The start time of the latest instance.
     pub started_at: String,
-    /// The end of the last one: exit code and time.
+    /// The exit code and finish time of the last terminated instance.
     pub ended: Option<(i32, String)>,
-    /// The termination message of the last one.
+    /// The termination message of the last terminated instance.
     pub message: String,
-    /// When the running one gets SIGKILL, because it has ignored the SIGTERM after a failed probe.
+    /// When to send SIGKILL if the container ignores the SIGTERM that follows a failed probe.
     pub kill_at: Option<Instant>,
-    /// How often it was started again.
     pub restarts: u32,
-    /// Why it does not run: `CreateContainerConfigError`, `CrashLoopBackOff`.
+    /// The reason and message of the waiting state, such as `CreateContainerConfigError`.
     pub waiting: Option<(&'static str, String)>,
 }
 
 impl Slot {
-    /// Returns a slot in which nothing has been run.
+    /// Returns the state of a container that has never started.
     pub fn new(spec: spec::Container) -> Self {
         let (started_at, message) = Default::default();
         Self { spec, running: None, started_at, ended: None, message, kill_at: None, restarts: 0, waiting: None }
     }
 
-    /// Returns true when the probes say that it is ready.
+    /// Returns true if the container is running and passes its readiness probe.
     pub fn is_ready(&self) -> bool {
         self.running.as_ref().is_some_and(|(_, prober)| prober.findings().ready.load(Ordering::Relaxed))
     }
 
-    /// Returns true when it has ended and is not to be started again.
+    /// Returns true if the container has exited and the restart policy does not restart it.
     pub fn is_done(&self, policy: RestartPolicy) -> bool {
         let Some((code, _)) = self.ended.as_ref().filter(|_| self.running.is_none()) else { return false };
         match policy {
@@ -87,20 +85,20 @@ impl Slot {
     }
 }
 
-/// Where a Pod stands in its life.
+/// The value of `status.phase`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// Something has to be there first.
+    /// A container has not started yet.
     Pending,
     /// All containers have been started.
     Running,
-    /// All have ended for good, each with 0.
+    /// All containers have exited with 0 and will not restart.
     Succeeded,
-    /// All have ended for good, one of them badly.
+    /// All containers have exited and will not restart, and at least one has failed.
     Failed,
 }
 
-/// Everything of a Pod that its status tells.
+/// The inputs from which a Pod's status is computed.
 pub struct Report<'a> {
     pub policy: RestartPolicy,
     pub pod_address: Option<String>,
@@ -108,21 +106,21 @@ pub struct Report<'a> {
     pub started_at: &'a str,
     pub init: &'a [Slot],
     pub containers: &'a [Slot],
-    /// The status that was reported before, and the conditions that others wrote.
+    /// The previously reported status, or initially the conditions that other components wrote.
     pub previous: &'a Value,
     pub now: &'a str,
-    /// The Pod has been stopped; nothing will be started again.
+    /// The Pod is terminating, so no container restarts.
     pub stopped: bool,
 }
 
-/// Returns true when a status says that its Pod is not ready.
+/// Returns true if the `Ready` condition of a status is false.
 pub fn is_unready(status: &Value) -> bool {
     let mut conditions = status["conditions"].as_array().into_iter().flatten();
     conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "False")
 }
 
 impl Report<'_> {
-    /// Returns the phase.
+    /// Returns the Pod's phase.
     pub fn phase(&self) -> Phase {
         let done = |slot: &Slot| slot.is_done(self.policy) || (self.stopped && slot.ended.is_some());
         if self.containers.iter().all(done) {
@@ -133,7 +131,6 @@ impl Report<'_> {
         if self.containers.iter().all(was_started) { Phase::Running } else { Phase::Pending }
     }
 
-    /// Returns the whole status.
     pub fn status(&self) -> Value {
         let phase = self.phase();
         let initialized = self.init.iter().all(|slot| slot.is_done(RestartPolicy::OnFailure));
@@ -157,7 +154,7 @@ impl Report<'_> {
         })
     }
 
-    /// The time of a condition is that of its last change.
+    /// Builds a condition. `lastTransitionTime` changes only when its status changes.
     fn condition(&self, name: &str, is_true: bool) -> Value {
         let status = if is_true { "True" } else { "False" };
         let conditions = self.previous["conditions"].as_array();

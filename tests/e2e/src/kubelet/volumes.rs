@@ -1,4 +1,4 @@
-//! The volumes of a Pod as folders of this machine.
+//! Implements Pod volumes as host directories.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -16,7 +16,7 @@ use crate::sandbox::{Scratch, tmpfs};
 /// The content of a ConfigMap or a Secret, by key.
 pub type Data = BTreeMap<String, Vec<u8>>;
 
-/// The keys of ConfigMaps and Secrets; nothing for one that does not exist.
+/// Reads ConfigMaps and Secrets. Both methods return `None` if the object does not exist.
 pub trait Keys {
     /// Returns the `data` and the decoded `binaryData` of a ConfigMap.
     fn config_map(&self, name: &str) -> Result<Option<Data>>;
@@ -24,25 +24,21 @@ pub trait Keys {
     fn secret(&self, name: &str) -> Result<Option<Data>>;
 }
 
-/// What volumes are made of: the objects of one namespace, the disks of one node.
+/// Prepares volumes from the objects of one namespace and the disk of one node.
 #[derive(Clone, Debug)]
 pub struct Source {
-    /// The API server.
     pub client: Client,
-    /// The namespace of the Pod.
     pub namespace: String,
-    /// The node on which it runs.
     pub node: String,
-    /// The folder of the run.
     pub scratch: Scratch,
 }
 
-/// Returns the folder of a path on the disk of a node.
+/// Maps a path on a node's disk to its host path.
 pub fn node_path(scratch: &Scratch, node: &str, path: &str) -> PathBuf {
     scratch.path("nodes").join(node).join(path.trim_start_matches('/'))
 }
 
-/// Returns the folder of a volume that every node reaches over the network.
+/// Maps a path on the simulated network storage to its host path.
 pub fn shared_path(scratch: &Scratch, path: &str) -> PathBuf {
     scratch.path("shared").join(path.trim_start_matches('/'))
 }
@@ -78,7 +74,7 @@ fn decode(map: &Value) -> Result<Data> {
 }
 
 impl Source {
-    /// Makes the folders of all volumes below `folder`; the reason when one of them has to be waited for.
+    /// Creates the directories of a Pod's volumes. The inner `Err` is the reason why the Pod must wait for a volume.
     pub fn prepare(&self, pod: &Pod, folder: &Path) -> Result<Result<BTreeMap<String, PathBuf>, String>> {
         let mut folders = BTreeMap::new();
         for volume in &pod.spec.volumes {
@@ -164,7 +160,8 @@ fn existing(path: PathBuf) -> Result<PathBuf, String> {
     if path.is_dir() { Ok(path) } else { Err(format!("path {} does not exist", path.display())) }
 }
 
-/// A tmpfs of the size limit, so that a container which writes more fails at once instead of being evicted later.
+/// Creates an `emptyDir`. A size limit becomes the size of a tmpfs, so excess writes fail instead of causing an
+/// eviction.
 fn empty(folder: &Path, source: &EmptyDir, group: Option<u32>) -> Result<()> {
     if folder.is_dir() {
         return Ok(());
@@ -177,7 +174,7 @@ fn empty(folder: &Path, source: &EmptyDir, group: Option<u32>) -> Result<()> {
     group.map_or(Ok(()), |group| give_to_group(folder, group))
 }
 
-/// Returns the bytes of a quantity such as `64Mi`.
+/// Parses a quantity such as `64Mi` into bytes.
 pub fn bytes(quantity: &str) -> Result<u64> {
     let digits = quantity.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let unit: u64 = match &quantity[digits.len()..] {
@@ -214,7 +211,7 @@ fn write_keys(folder: &Path, data: &Data, items: &[Item], default_mode: u32) -> 
     Ok(Ok(()))
 }
 
-/// Gives a volume to the `fsGroup`: group ownership, group write, and the set-group-ID bit on folders.
+/// Applies `fsGroup` recursively: group ownership, group write permission, and the setgid bit on directories.
 fn give_to_group(path: &Path, group: u32) -> Result<()> {
     let metadata = fs::symlink_metadata(path)?;
     if metadata.is_symlink() {

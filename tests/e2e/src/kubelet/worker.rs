@@ -1,4 +1,4 @@
-//! One Pod from its binding to a node until its end, in a thread of its own.
+//! The thread that runs one Pod, from its binding to a node until its deletion.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -20,10 +20,10 @@ use super::volumes::{Source, bytes};
 use super::{Shared, create};
 use crate::plane::client::is_unanswered;
 
-/// The first pause before a container that ended is started again; it doubles. A kubelet begins with 10 s.
+/// The initial restart back-off, which doubles with each restart. A real kubelet starts at 10 s.
 const BACK_OFF: Duration = Duration::from_secs(1);
 const LONGEST_BACK_OFF: Duration = Duration::from_secs(30);
-/// After so long a run the next pause is the first again.
+/// The back-off is reset after a container has run for this long.
 const FORGIVEN_AFTER: Duration = Duration::from_mins(1);
 
 pub(super) struct Worker {
@@ -83,7 +83,7 @@ impl Worker {
             } else {
                 self.tick()?;
             }
-            // Each look at a Pod costs the servers under test their share of two cores.
+            // Poll slowly: each iteration takes CPU from the servers under test.
             thread::sleep(Duration::from_millis(200));
         }
     }
@@ -103,14 +103,14 @@ impl Worker {
         }
         self.publish();
         if self.shared.is_silent(&self.entry.node) {
-            // Others may write the status meanwhile: all of it is reported anew.
+            // Other components may change the status meanwhile, so report it again after reconnecting.
             self.reported = Value::Null;
             return Ok(());
         }
         self.report()
     }
 
-    /// A node without power: its processes end at once and nobody reports it.
+    /// Simulates a power failure: kills the containers without reporting to the API server.
     fn lose_power(&mut self) {
         for slot in self.init.iter_mut().chain(&mut self.containers) {
             if let Some((container, _)) = slot.running.take() {
@@ -124,7 +124,7 @@ impl Worker {
         self.publish();
     }
 
-    /// Notes the containers that have ended, and stops those whose probes have given up.
+    /// Records terminated containers, and stops those that have failed a probe.
     fn reap(&mut self) -> Result<()> {
         for slot in self.init.iter_mut().chain(&mut self.containers) {
             let Some((container, prober)) = &mut slot.running else { continue };
@@ -214,11 +214,11 @@ impl Worker {
         Ok(())
     }
 
-    /// The orderly end: hook, SIGTERM, grace, SIGKILL; then the object goes.
+    /// Terminates the Pod gracefully: preStop hook, SIGTERM, grace period, SIGKILL. Then deletes the object.
     fn stop(mut self) -> Result<()> {
         let grace = Duration::from_secs(self.entry.grace().unwrap_or(self.pod.spec.termination_grace_period_seconds));
         let deadline = Instant::now() + grace;
-        // Each container is stopped by itself: one without a hook does not wait for those of others.
+        // Containers stop independently: one without a hook does not wait for the hooks of others.
         let has_hook = |slot: &Slot| slot.spec.lifecycle.pre_stop.is_some();
         self.signal(Signal::SIGTERM, |slot| !has_hook(slot));
         self.run_pre_stop();
@@ -246,7 +246,7 @@ impl Worker {
     fn run_pre_stop(&self) {
         for slot in &self.containers {
             let (Some(hook), Some((container, _))) = (&slot.spec.lifecycle.pre_stop, &slot.running) else { continue };
-            // A hook that fails does not keep a Pod from stopping.
+            // A failed hook does not prevent termination.
             if let Err(error) = container.run_inside(&hook.exec.command) {
                 self.shared.note(&format!("{}: preStop: {error:#}", self.entry.name));
             }
@@ -282,11 +282,12 @@ impl Worker {
             stopped: self.stopped,
         };
         let status = report.status();
-        // A node whose lease was late has had its Pods marked: they stay out of their Services until told otherwise.
+        // After a late node lease, the node controller marks Pods unready. They stay out of Services until reported
+        // again.
         let is_slandered = self.entry.is_called_unready() && !is_unready(&status);
         if status != self.reported || is_slandered {
             match self.shared.report_status(&self.entry, &status) {
-                // An API server that is busy is told again, as by every kubelet.
+                // Retry later if the API server is unavailable, as a real kubelet does.
                 Err(error) if is_unanswered(&error) => {}
                 done => {
                     done?;
@@ -298,14 +299,14 @@ impl Worker {
     }
 }
 
-/// A kernel would end the container; here it is the manifest's fault, and said so.
+/// Fails if a container has exceeded its memory limit. On a real node it would be OOMKilled.
 fn within_limit(container: &super::spec::Container, peak: u64) -> Result<()> {
     let Some(limit) = container.resources.limits.get("memory") else { return Ok(()) };
     ensure!(peak * 1024 <= bytes(limit)?, "{} has used {peak} KiB of memory, its limit is {limit}", container.name);
     Ok(())
 }
 
-/// Returns the time as Kubernetes writes it.
+/// Returns the current time in the timestamp format of Kubernetes.
 pub(super) fn now() -> String {
     jiff::Timestamp::now().strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }

@@ -1,4 +1,4 @@
-//! Which endpoints get the connections of a port.
+//! Selects the endpoints that receive the connections to a Service port.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
@@ -16,17 +16,17 @@ pub struct ServicePort {
     pub address: Ipv4Addr,
     pub port: u16,
     pub node_port: Option<u16>,
-    /// Connections to the node port stay on the node that they come to.
+    /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
     pub stays_on_node: bool,
-    /// The addresses of a load balancer, and who may come in there.
+    /// The ingress addresses of the load balancer.
     pub balancers: Vec<Ipv4Addr>,
     pub source_ranges: Vec<String>,
-    /// For how many seconds a client keeps its endpoint.
+    /// The session affinity timeout in seconds.
     pub affinity: Option<u32>,
     endpoints: BTreeSet<Endpoint>,
 }
 
-/// Where one process listens.
+/// The address and port of one backend.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Endpoint {
     pub address: Ipv4Addr,
@@ -38,13 +38,13 @@ pub struct Endpoint {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum State {
     Ready,
-    /// On its way out, but it still answers.
+    /// Terminating, but still serving.
     Leaving,
     Unusable,
 }
 
 impl From<Conditions> for State {
-    /// As kube-proxy reads them: what is not said is true, but for `terminating`.
+    /// Applies kube-proxy's defaults: a missing condition is true, except for `terminating`.
     fn from(conditions: Conditions) -> Self {
         let Conditions { ready, serving, terminating } = conditions;
         match (ready.unwrap_or(true), serving.unwrap_or(true), terminating.unwrap_or(false)) {
@@ -56,26 +56,26 @@ impl From<Conditions> for State {
 }
 
 impl ServicePort {
-    /// Returns the endpoints for a connection that may go to any node.
+    /// Returns the usable endpoints on all nodes.
     pub fn everywhere(&self) -> Vec<&Endpoint> {
         usable(&self.endpoints.iter().collect::<Vec<_>>())
     }
 
-    /// Returns the endpoints for a connection that stays on this node.
+    /// Returns the usable endpoints on one node.
     pub fn on_node(&self, node: &str) -> Vec<&Endpoint> {
         let is_here = |endpoint: &&Endpoint| endpoint.node.as_deref() == Some(node);
         usable(&self.endpoints.iter().filter(is_here).collect::<Vec<_>>())
     }
 }
 
-/// Those that are ready; when none is, those that leave but still answer.
+/// Returns the ready endpoints or, if there are none, those that are terminating but still serving.
 fn usable<'a>(endpoints: &[&'a Endpoint]) -> Vec<&'a Endpoint> {
     let in_state = |state| endpoints.iter().copied().filter(|endpoint| endpoint.state == state).collect::<Vec<_>>();
     let ready = in_state(State::Ready);
     if ready.is_empty() { in_state(State::Leaving) } else { ready }
 }
 
-/// Brings Services and slices together.
+/// Joins Services with their EndpointSlices.
 pub fn ports(services: &[Value], slices: &[Value]) -> Result<Vec<ServicePort>> {
     let mut of_service: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
     for slice in slices {
@@ -105,7 +105,7 @@ fn ports_of(service: Service, slices: &[Slice]) -> impl Iterator<Item = ServiceP
             state: endpoint.conditions.into(),
         });
         ServicePort {
-            // An only port may have no name; a number cannot be one.
+            // A Service's only port may be unnamed. Its number cannot collide with a port name.
             name: if port.name.is_empty() { format!("{key}/{}", port.port) } else { format!("{key}/{}", port.name) },
             address,
             port: port.port,
@@ -127,7 +127,7 @@ mod tests {
 
     const CONDITIONS: [(&str, State); 6] = [
         (r#"{"ready": true, "serving": true, "terminating": false}"#, State::Ready),
-        // What a Service with publishNotReadyAddresses has for a Pod that ends and fails its probe.
+        // A terminating, unready Pod behind a Service with `publishNotReadyAddresses`.
         (r#"{"ready": true, "serving": false, "terminating": true}"#, State::Ready),
         (r#"{"ready": false, "serving": true, "terminating": true}"#, State::Leaving),
         (r#"{"ready": false, "serving": false, "terminating": true}"#, State::Unusable),
@@ -143,7 +143,7 @@ mod tests {
         }
     }
 
-    /// A slice of Service `mq/a` with one port `p` at 80, and endpoints by address, node and conditions.
+    /// Returns an EndpointSlice of Service `mq/a` with port `p` at 80. Each endpoint is (address, node, conditions).
     fn slice(endpoints: &[(&str, &str, &str)]) -> Value {
         let endpoint = |(address, node, conditions): &(&str, &str, &str)| {
             let conditions: Value = serde_json::from_str(conditions).unwrap();

@@ -1,6 +1,6 @@
-//! The load balancers of a cloud: an address in the network of the nodes for each Service that wants one.
+//! A simulated cloud controller that assigns an address in the node network to each `LoadBalancer` Service.
 //!
-//! The way behind an address is the matter of the rules for Services; here it is only given.
+//! This module only assigns addresses. The Service rules route the traffic.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -15,25 +15,25 @@ use serde_json::{Value, json};
 use super::{Network, objects};
 use crate::plane::client::Client;
 
-/// The first address that is given; the nodes and the client outside have lower ones.
+/// The last octet of the first address. The nodes and the external client have lower ones.
 const FIRST: u8 = 200;
 
-/// How many are given.
+/// The size of the address pool.
 const COUNT: u8 = 50;
 
-/// The thread that gives addresses; it ends with this value.
+/// The thread that assigns addresses. Dropping this stops it.
 #[derive(Debug)]
 pub struct Balancers(Arc<AtomicBool>);
 
 impl Balancers {
-    /// Starts to give an address to every Service of type `LoadBalancer` that has none.
+    /// Starts assigning an address to every `LoadBalancer` Service that has none.
     pub fn start(client: &Client, network: &Arc<Network>) -> Self {
         let ended = Arc::new(AtomicBool::default());
         let (client, network, flag) = (client.clone(), Arc::clone(network), Arc::clone(&ended));
         thread::spawn(move || {
             let mut given = BTreeMap::new();
             while !flag.load(Ordering::Relaxed) {
-                // A Service that could not be served is served the next time.
+                // A failed assignment is retried in the next iteration.
                 let _ = give_all(&client, &network, &mut given);
                 thread::sleep(Duration::from_millis(500));
             }
@@ -71,7 +71,7 @@ fn give_all(client: &Client, network: &Network, given: &mut BTreeMap<Ipv4Addr, S
     Ok(())
 }
 
-/// Returns the addresses in an order that hangs on the name alone, so that an example can hold them.
+/// Returns the pool in an order that depends only on the Service name, so that examples can hard-code addresses.
 fn addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
     let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(COUNT));
     (FIRST..FIRST + COUNT).cycle().skip(start as usize).take(COUNT.into()).map(|last| Ipv4Addr::new(192, 168, 1, last))

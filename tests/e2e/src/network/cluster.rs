@@ -1,4 +1,4 @@
-//! The nodes and Pods of one cluster on the fabric, by their names.
+//! Attaches the nodes and Pods of a cluster to the fabric, by name.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -14,12 +14,12 @@ pub struct Network {
     fabric: Fabric,
     pool: Pool,
     nodes: BTreeMap<String, Ipv4Addr>,
-    /// What the Pods in the network of a node share.
+    /// For each node, the network namespace that its `hostNetwork` Pods share.
     on_nodes: Mutex<BTreeMap<String, Arc<Host>>>,
 }
 
 impl Network {
-    /// Makes the fabric in this process's own namespace, with these nodes on it.
+    /// Creates the fabric in this process's network namespace, and adds these nodes.
     pub fn new(nodes: &[(&str, &str)]) -> Result<Self> {
         let address = |(name, address): &(&str, &str)| Ok(((*name).to_owned(), address.parse()?));
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;
@@ -28,12 +28,12 @@ impl Network {
         Ok(Self { fabric, pool: Pool::new(), nodes, on_nodes: Mutex::default() })
     }
 
-    /// Plugs in a Pod with an address of its own; `name` must be one that no Pod had before.
+    /// Attaches a Pod with a new address. `name` must not have been used before.
     pub fn add_pod(&self, name: &str) -> Result<Host> {
         self.fabric.add_host(name, self.pool.take()?)
     }
 
-    /// Returns the network that Pods of a node are in which have none of their own.
+    /// Returns the network namespace of a node's `hostNetwork` Pods.
     pub fn of_node(&self, node: &str) -> Result<Arc<Host>> {
         let mut hosts = self.on_nodes.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(host) = hosts.get(node) {
@@ -45,22 +45,22 @@ impl Network {
         Ok(host)
     }
 
-    /// Gives a load balancer its address.
+    /// Adds the address of a load balancer.
     pub fn add_balancer(&self, address: Ipv4Addr) -> Result<()> {
         self.fabric.add_node_address(address)
     }
 
-    /// The client outside of the cluster.
+    /// Returns the external client's host.
     pub fn outside(&self) -> &Host {
         self.fabric.outside()
     }
 
-    /// Takes the address of a node away.
+    /// Removes a node's address from the network.
     pub fn remove_node_address(&self, node: &str) -> Result<()> {
         self.fabric.remove_node_address(self.node(node)?)
     }
 
-    /// Gives it back.
+    /// Restores a node's address.
     pub fn restore_node_address(&self, node: &str) -> Result<()> {
         self.fabric.add_node_address(self.node(node)?)
     }

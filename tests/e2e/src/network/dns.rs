@@ -1,4 +1,4 @@
-//! Names: the real CoreDNS at the address that Pods ask, and what the kubelet tells Pods about it.
+//! The cluster DNS: a real CoreDNS, and the resolver configuration of Pods.
 
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
@@ -11,17 +11,17 @@ use super::DNS;
 use super::kernel::ip;
 use crate::process::{self, Daemon, wait_for};
 
-/// The domain of the cluster.
+/// The cluster domain.
 pub const DOMAIN: &str = "cluster.local";
 
-/// What stands in the Corefile beside what every cluster has.
+/// Additions to the default Corefile.
 #[derive(Clone, Debug, Default)]
 pub struct Additions {
     /// Names with their addresses, for the `hosts` plugin.
     pub hosts: Vec<(String, Ipv4Addr)>,
-    /// Lines for the server block of the cluster.
+    /// Lines for the cluster's server block.
     pub inside: String,
-    /// Server blocks of their own.
+    /// Additional server blocks.
     pub beside: String,
 }
 
@@ -35,7 +35,7 @@ pub struct NameServer {
 }
 
 impl NameServer {
-    /// Starts it for the API server of a kubeconfig and waits until it answers; its files go to `folder`.
+    /// Starts CoreDNS for the API server of a kubeconfig, and waits until it responds.
     pub fn start(kubernetes: &Path, folder: &Path, kubeconfig: &Path, additions: &Additions) -> Result<Self> {
         ip(None, &[format!("addr replace {DNS}/32 dev lo")])?;
         let (corefile_path, log) = (folder.join("Corefile"), folder.join("coredns.log"));
@@ -45,24 +45,24 @@ impl NameServer {
         let mut server = Self { daemon, corefile: corefile_path, kubeconfig: kubeconfig.to_owned(), log };
         wait_for("answer of CoreDNS", Duration::from_secs(30), || {
             server.daemon.check()?;
-            // Every API server has this Service: an answer means that the objects are read.
+            // This Service always exists, so a record shows that CoreDNS has synced.
             let answer = ask(&format!("kubernetes.default.svc.{DOMAIN}"), "A").unwrap_or_default();
             Ok((!answer.is_empty()).then_some(()))
         })?;
         Ok(server)
     }
 
-    /// Changes what is added, and waits until CoreDNS has read it; fails with what CoreDNS has against it.
+    /// Replaces the additions and waits for the reload. Fails with CoreDNS's error if the reload fails.
     pub fn change(&mut self, additions: &Additions) -> Result<()> {
         self.replace(&corefile(&self.kubeconfig, additions))
     }
 
-    /// Returns the Corefile that is there.
+    /// Returns the current Corefile.
     pub fn corefile(&self) -> Result<String> {
         std::fs::read_to_string(&self.corefile).context("cannot read the Corefile")
     }
 
-    /// Puts another Corefile in its place, and waits until CoreDNS has read it; fails with what it has against it.
+    /// Replaces the Corefile and waits for the reload. Fails with CoreDNS's error if the reload fails.
     pub fn replace(&mut self, corefile: &str) -> Result<()> {
         let before = self.log_lines("Reloading complete");
         let refused = self.log_lines("Corefile changed but reload failed");
@@ -76,7 +76,7 @@ impl NameServer {
         })
     }
 
-    /// Fails when it has ended.
+    /// Fails if CoreDNS has exited.
     pub fn check(&mut self) -> Result<()> {
         self.daemon.check()
     }
@@ -86,7 +86,7 @@ impl NameServer {
     }
 }
 
-/// Asks for the records of a name, from the fabric; there may be none.
+/// Queries the cluster DNS from the fabric. The result may be empty.
 pub fn ask(name: &str, kind: &str) -> Result<Vec<String>> {
     let mut dig = Command::new("dig");
     dig.arg(format!("@{DNS}")).args(["+short", "+time=1", "+tries=1", "-t", kind, name]);
@@ -99,17 +99,17 @@ pub fn resolv_conf(namespace: &str) -> String {
     format!("search {namespace}.svc.{DOMAIN} svc.{DOMAIN} {DOMAIN}\nnameserver {DNS}\noptions ndots:5\n")
 }
 
-/// Writes it in one step: CoreDNS may read at any time.
+/// Writes the Corefile atomically, because CoreDNS may read it at any time.
 fn write(path: &Path, corefile: &str) -> Result<()> {
     let new = path.with_extension("new");
     std::fs::write(&new, corefile)?;
     std::fs::rename(&new, path).with_context(|| format!("cannot write {}", path.display()))
 }
 
-/// The Corefile of a cluster, as its installers write it.
+/// Returns a Corefile like those of common installers.
 ///
-/// Different are the address, which is not the whole machine's; TTL and cache, 30 s in a cluster, because a test does not
-/// wait so long; and the world outside, where no name exists.
+/// It differs in three ways: it binds one address, TTL and cache are 5 s instead of 30 s, and every external name is
+/// NXDOMAIN.
 fn corefile(kubeconfig: &Path, additions: &Additions) -> String {
     let Additions { hosts, inside, beside } = additions;
     let lines: Vec<String> = hosts.iter().map(|(name, address)| format!("        {address} {name}\n")).collect();

@@ -1,4 +1,4 @@
-//! What lies between the hosts: the nodes as one router.
+//! The fabric: one router that connects all hosts and acts as every simulated node.
 
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -10,25 +10,25 @@ use super::kernel::{ip, nft, parameter};
 use super::{GATEWAY, LAN_RANGE, OUTSIDE, POD_RANGE};
 use crate::plane::SERVICE_RANGE;
 
-/// The fabric's end of the cable to the client outside; the addresses of the nodes are here.
+/// The fabric's end of the veth pair to the external client. It holds the node addresses.
 const LAN: &str = "lan";
 
-/// Everything that the fabric is before there is a node or a Pod.
+/// The sysctls of the fabric.
 const PARAMETERS: [(&str, &str); 8] = [
     ("net.ipv4.ip_forward", "1"),
-    // A Pod that dials itself through a Service is answered on the same cable: no reason to redirect it.
+    // Hairpin traffic leaves by the interface on which it arrived, and must not cause ICMP redirects.
     ("net.ipv4.conf.all.send_redirects", "0"),
     ("net.ipv4.conf.default.send_redirects", "0"),
     ("net.ipv4.conf.all.rp_filter", "0"),
     ("net.ipv4.conf.default.rp_filter", "0"),
-    // Otherwise a port without an endpoint refuses six connections, and then one in a second.
+    // Otherwise a port without endpoints rejects six connections, and then only one per second.
     ("net.ipv4.icmp_ratelimit", "0"),
-    // The rules are for IPv4: there must be no other way.
+    // The rules cover only IPv4, so IPv6 must not bypass them.
     ("net.ipv6.conf.all.disable_ipv6", "1"),
     ("net.ipv6.conf.default.disable_ipv6", "1"),
 ];
 
-/// The network namespace of this process, made the fabric of a cluster.
+/// This process's network namespace, configured as the cluster's router.
 #[derive(Debug)]
 pub struct Fabric {
     outside: Host,
@@ -36,7 +36,7 @@ pub struct Fabric {
 }
 
 impl Fabric {
-    /// Makes it, in the namespace in which this process is; that must be an own one.
+    /// Configures the current network namespace, which must be private to the run.
     pub fn new() -> Result<Self> {
         for (name, value) in PARAMETERS {
             parameter(name, value)?;
@@ -47,8 +47,8 @@ impl Fabric {
             &[
                 "link set lo up".into(),
                 format!("addr add {GATEWAY}/32 dev lo"),
-                // Nothing goes this way: the rules translate, refuse or drop it first. But where no route is, the kernel
-                // does not ask them; and over lo, what they refuse would be dropped.
+                // No packet uses this route: the rules translate, reject or drop it first. But without a route the
+                // kernel skips the rules, and with a route over `lo` rejected packets would be dropped.
                 format!("route add {SERVICE_RANGE} dev {LAN} src {GATEWAY}"),
             ],
         )?;
@@ -56,18 +56,18 @@ impl Fabric {
         Ok(Self { outside, links: AtomicU32::new(0) })
     }
 
-    /// The client outside of the cluster: it reaches the addresses of nodes and nothing else.
+    /// Returns the external client's host, which can reach only node addresses.
     pub fn outside(&self) -> &Host {
         &self.outside
     }
 
-    /// Plugs in a Pod under a name that nobody has.
+    /// Attaches a Pod under an unused name.
     pub fn add_host(&self, name: &str, address: Ipv4Addr) -> Result<Host> {
-        // An interface has 15 characters for its name, a Pod 63.
+        // Interface names are limited to 15 characters, Pod names to 63.
         Host::pod(name, address, format!("pod{}", self.links.fetch_add(1, Ordering::Relaxed)))
     }
 
-    /// Plugs in a real node, which has its own network namespace, and routes its Pod range to it.
+    /// Attaches a real node, which has its own network namespace, and routes its Pod range to it.
     pub fn add_machine(name: &str, address: Ipv4Addr, pod_range: &str) -> Result<Host> {
         let host = Host::pod(name, address, name.to_owned())?;
         ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY}")])?;
@@ -80,32 +80,31 @@ impl Fabric {
         ip(None, &[format!("route replace {SERVICE_RANGE} via {} dev {} src {GATEWAY}", node.address(), node.link())])
     }
 
-    /// Gives a node its address: for the first time, or again after it was taken away.
+    /// Adds or restores a node's address.
     pub fn add_node_address(&self, address: Ipv4Addr) -> Result<()> {
         ip(None, &[format!("addr replace {address}/32 dev {}", self.outside.link())])?;
         nft(&format!("add element ip fabric nodes {{ {address} }}"))
     }
 
-    /// Lets what comes to the address of a node, and to no Service there, go on to a host behind it.
+    /// Forwards traffic for a node's address to `host`, unless a Service rule matches it.
     ///
-    /// The node itself is a part of the fabric, as all nodes are: what runs in its network needs one that is its own.
+    /// Simulated nodes are part of the fabric, so their `hostNetwork` Pods need a separate network namespace.
     pub fn put_behind(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
         nft(&format!(
             "add element ip fabric behind {{ {node} : {host} }}\nadd element ip fabric before {{ {host} : {node} }}"
         ))
     }
 
-    /// Takes the address of a node away, as when it is switched off: nobody answers there, and what was connected
-    /// through it hears nothing more.
+    /// Removes a node's address, as a power failure does. New and established connections to it get no response.
     pub fn remove_node_address(&self, address: Ipv4Addr) -> Result<()> {
         nft(&format!("delete element ip fabric nodes {{ {address} }}"))?;
         ip(None, &[format!("addr del {address}/32 dev {}", self.outside.link())])
     }
 }
 
-/// Who may talk to whom.
+/// Returns the fabric's nftables rules for reachability.
 ///
-/// The first and the last chain see a packet as it is on the cable, before and after any translation of addresses.
+/// The chains `arriving` and `leaving` see packets as they are on the wire, before and after NAT.
 fn rules() -> String {
     let unknown =
         |field: &str| format!("ip {field} {LAN_RANGE} ip {field} != @nodes ip {field} != {OUTSIDE} counter drop");

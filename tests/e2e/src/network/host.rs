@@ -1,4 +1,4 @@
-//! One machine on the network: a Pod, or the client outside.
+//! A network endpoint: a Pod, a real node or the external client.
 
 use std::net::Ipv4Addr;
 use std::process::Command;
@@ -11,17 +11,17 @@ use nix::sched::{CloneFlags, setns};
 use super::kernel::{ip, nft};
 use super::{GATEWAY, OUTSIDE};
 
-/// A network namespace with an address; gone when dropped.
+/// A network namespace with an address. Dropping it deletes the namespace.
 #[derive(Debug)]
 pub struct Host {
     name: String,
     address: Ipv4Addr,
-    /// The fabric's end of the cable.
+    /// The fabric's end of the veth pair.
     link: String,
 }
 
 impl Host {
-    /// Plugs in a Pod: its only neighbour is the fabric, which forwards to everybody else.
+    /// Attaches a Pod. Its only neighbour is the fabric, which routes all of its traffic.
     pub(super) fn pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
         let host = Self::plug(name, address, link)?;
         let link = &host.link;
@@ -45,7 +45,7 @@ impl Host {
         Ok(host)
     }
 
-    /// Plugs in the client outside: it has the nodes as neighbours and no route to anywhere else.
+    /// Attaches the external client. It is on the node network and has no other route.
     pub(super) fn outside(link: String) -> Result<Self> {
         let host = Self::plug("outside", OUTSIDE, link)?;
         ip(None, &[format!("link set {0} up", host.link), format!("route add {OUTSIDE}/32 dev {}", host.link)])?;
@@ -53,7 +53,7 @@ impl Host {
         Ok(host)
     }
 
-    /// Makes the namespace and the cable.
+    /// Creates the network namespace and the veth pair.
     fn plug(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
         ip(None, &[format!("netns add {name}")])?;
         let host = Self { name: name.to_owned(), address, link };
@@ -62,31 +62,30 @@ impl Host {
         Ok(host)
     }
 
-    /// Its name, which is that of its namespace.
+    /// Returns the name of the network namespace.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// Its address.
     pub fn address(&self) -> Ipv4Addr {
         self.address
     }
 
-    /// The fabric's end of its cable.
+    /// Returns the name of the fabric's end of the veth pair.
     pub(super) fn link(&self) -> &str {
         &self.link
     }
 
-    /// Returns a command that will run in its network; everything else is as for this process.
+    /// Returns a command that runs in this network namespace. Other namespaces are inherited.
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new("nsenter");
         command.arg(format!("--net={}", self.namespace())).args(["--", program]);
         command
     }
 
-    /// Runs a function in its network: sockets that it opens belong there, also after its end.
+    /// Runs a closure in this network namespace. Sockets that it opens stay in the namespace after it returns.
     pub fn inside<T: Send>(&self, work: impl FnOnce() -> T + Send) -> Result<T> {
-        // A namespace is a matter of one thread, so the caller's stays where it is.
+        // `setns` affects one thread, so a new thread leaves the caller's namespace unchanged.
         let enter = || -> Result<T> {
             let path = self.namespace();
             let file = std::fs::File::open(&path).with_context(|| format!("host {} is removed", self.name))?;
@@ -96,25 +95,25 @@ impl Host {
         thread::scope(|scope| scope.spawn(enter).join()).map_err(|_| anyhow!("a thread in {} panicked", self.name))?
     }
 
-    /// Cuts its cable: every packet in either direction is lost without a word, and nobody is told.
+    /// Silently drops all packets to and from this host.
     ///
-    /// A link that is set down would be told: whoever dials would get an error at once.
+    /// Setting the link down would instead make connection attempts fail immediately.
     pub fn cut(&self) -> Result<()> {
         nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.link))
     }
 
-    /// Mends the cable; one that is whole stays so.
+    /// Undoes [`Self::disconnect`]. It has no effect on a connected host.
     pub fn mend(&self) -> Result<()> {
         let Self { link, .. } = self;
         nft(&format!("add element ip fabric cut {{ \"{link}\" }}\ndelete element ip fabric cut {{ \"{link}\" }}"))
     }
 
-    /// Loses every packet between it and these hosts, without a word; they reach everybody else.
+    /// Silently drops all packets between this host and `others`. Other traffic is unaffected.
     pub fn part(&self, others: &[Arc<Self>]) -> Result<()> {
         self.tell_apart("add", others)
     }
 
-    /// Lets them reach each other again.
+    /// Undoes [`Self::partition_from`].
     pub fn rejoin(&self, others: &[Arc<Self>]) -> Result<()> {
         self.tell_apart("delete", others)
     }
@@ -125,7 +124,7 @@ impl Host {
         nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
     }
 
-    /// Returns the file of its namespace.
+    /// Returns the path of the network namespace.
     pub fn namespace(&self) -> String {
         format!("/run/netns/{}", self.name)
     }
@@ -133,7 +132,7 @@ impl Host {
 
 impl Drop for Host {
     fn drop(&mut self) {
-        // The cable first: a process that is still there keeps its namespace, but reaches nobody.
+        // Delete the link first: a remaining process keeps the namespace alive, but must be unreachable.
         let _ = ip(None, &[format!("link del {}", self.link)]);
         let _ = ip(None, &[format!("netns del {}", self.name)]);
     }

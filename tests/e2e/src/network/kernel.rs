@@ -1,4 +1,4 @@
-//! What the kernel is told, by `ip` and `nft`.
+//! Configures kernel networking with `ip`, `nft` and sysctls.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -6,10 +6,10 @@ use std::sync::Mutex;
 
 use anyhow::{Context, Result, bail};
 
-/// `nft` fails when the rules change between its reading and its writing.
+/// Serializes `nft` calls: `nft` fails if the ruleset changes between its read and its write.
 static RULES: Mutex<()> = Mutex::new(());
 
-/// Runs lines of `ip` in one process, in the namespace of this name or in the fabric; the first failure ends it.
+/// Runs `ip` commands as one batch, in the named network namespace or in the fabric. Stops at the first failure.
 pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
     let mut command = Command::new("ip");
     if let Some(namespace) = namespace {
@@ -18,13 +18,13 @@ pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
     feed(command.args(["-batch", "-"]), &lines.join("\n"))
 }
 
-/// Applies a file of `nft` as one transaction: all of it, or nothing.
+/// Applies an `nft` script as one atomic transaction.
 pub fn nft(ruleset: &str) -> Result<()> {
     let _one_at_a_time = RULES.lock();
     feed(Command::new("nft").args(["-f", "-"]), ruleset)
 }
 
-/// Sets a kernel parameter of the namespace in which this process is.
+/// Sets a sysctl in this process's namespace.
 pub fn parameter(name: &str, value: &str) -> Result<()> {
     let path = format!("/proc/sys/{}", name.replace('.', "/"));
     std::fs::write(&path, value).with_context(|| format!("cannot set {name}: is this root in an own namespace?"))
@@ -35,7 +35,7 @@ fn feed(command: &mut Command, text: &str) -> Result<()> {
     let child = command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn();
     let mut child = child.with_context(|| format!("cannot start {name}: install iproute2 and nftables"))?;
     if let Some(mut stdin) = child.stdin.take() {
-        // A program that ends early says why on stderr; the broken pipe says nothing.
+        // If the program exits early, its stderr is more useful than the broken pipe error.
         let _ = stdin.write_all(format!("{text}\n").as_bytes());
     }
     let output = child.wait_with_output()?;

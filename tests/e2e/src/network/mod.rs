@@ -1,11 +1,10 @@
-//! The network of a run: the part of a cluster that nodes, a network plugin, kube-proxy and CoreDNS play.
+//! The simulated cluster network: node addresses, the CNI plugin, kube-proxy and CoreDNS.
 //!
-//! The network namespace of the run itself is the *fabric*: it holds the addresses of all nodes, forwards between the
-//! Pods, each of which has a namespace of its own, and is left by no route. One more namespace stands for a client
-//! outside of the cluster.
+//! The run's own network namespace is the *fabric*. It holds all node addresses, routes between the Pods, and has no
+//! route out of the sandbox. Each Pod has its own network namespace, and so has the external client.
 //!
-//! **Invariant:** a packet between two namespaces passes the fabric as a routed one, never over a bridge. Otherwise the
-//! answer of a Pod to another one would go past the address translation, and a Service would hang.
+//! **Invariant:** the fabric routes packets between namespaces; it never bridges them. Otherwise a Pod's reply would
+//! bypass NAT, and connections through a Service would hang.
 
 mod backends;
 mod balancers;
@@ -29,17 +28,17 @@ pub use proxy::{Following, ServiceProxy};
 
 use std::net::Ipv4Addr;
 
-/// The addresses of Pods, as nft writes a range.
+/// The Pod CIDR.
 pub const POD_RANGE: &str = "10.244.0.0/16";
 
-/// The network of the nodes and of the client outside.
+/// The CIDR of the nodes and the external client.
 pub const LAN_RANGE: &str = "192.168.1.0/24";
 
-/// The fabric's own address among the Pods: what probes come from, and what masqueraded connections seem to come from.
+/// The fabric's address in the Pod CIDR: the source of probes and of masqueraded connections.
 pub const GATEWAY: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
 
-/// The client outside of the cluster.
+/// The address of the external client.
 pub const OUTSIDE: Ipv4Addr = Ipv4Addr::new(192, 168, 1, 10);
 
-/// Where Pods ask for names.
+/// The address of the cluster DNS.
 pub const DNS: Ipv4Addr = Ipv4Addr::new(10, 96, 0, 10);

@@ -1,6 +1,6 @@
-//! Services, their endpoints, and nodes, as much of them as kube-proxy reads.
+//! The fields of Services, EndpointSlices and Nodes that kube-proxy reads.
 //!
-//! **Invariant:** a field that would change where a connection goes, and that is not read here, is an error.
+//! **Invariant:** an unsupported field that would affect routing is an error.
 
 use std::net::Ipv4Addr;
 
@@ -15,20 +15,20 @@ pub fn key(object: &Value) -> String {
     format!("{}/{}", text("/metadata/namespace"), text("/metadata/name"))
 }
 
-/// A Service that has an address of its own.
+/// A Service that has a cluster IP.
 #[derive(Debug)]
 pub struct Service {
     /// `namespace/name`.
     pub key: String,
     pub address: Ipv4Addr,
-    /// Connections to its node ports stay on the node that they come to.
+    /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
     pub stays_on_node: bool,
-    /// For how many seconds a client keeps its endpoint.
+    /// The session affinity timeout in seconds.
     pub affinity: Option<u32>,
     pub ports: Vec<PortSpec>,
-    /// The addresses of its load balancer.
+    /// The ingress addresses of the load balancer.
     pub balancers: Vec<Ipv4Addr>,
-    /// Who may come in there; empty for everybody.
+    /// `loadBalancerSourceRanges`. If empty, all sources are allowed.
     pub source_ranges: Vec<String>,
 }
 
@@ -46,7 +46,7 @@ pub struct PortSpec {
     _app_protocol: Option<IgnoredAny>,
 }
 
-/// What does not matter here has a name that begins with `_`.
+/// Fields whose names start with `_` are accepted and ignored.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct ServiceSpec {
@@ -68,18 +68,18 @@ struct ServiceSpec {
     load_balancer_source_ranges: Vec<String>,
     #[serde(rename = "selector")]
     _selector: Option<IgnoredAny>,
-    /// Whoever gives the addresses reads it.
+    /// Read by the load balancer controller.
     #[serde(rename = "loadBalancerIP")]
     _load_balancer_ip: Option<IgnoredAny>,
     #[serde(rename = "allocateLoadBalancerNodePorts")]
     _allocate_load_balancer_node_ports: Option<IgnoredAny>,
-    /// Already in the conditions of the endpoints: the controller that writes them reads this field.
+    /// The EndpointSlice controller already reflects this field in the endpoint conditions.
     #[serde(rename = "publishNotReadyAddresses")]
     _publish_not_ready_addresses: Option<IgnoredAny>,
 }
 
 impl Service {
-    /// Reads one; a headless Service is nothing that a proxy has to do with.
+    /// Parses a Service. Returns `None` for a headless Service and for the DNS Service, which need no rules.
     pub fn read(object: &Value) -> Result<Option<Self>> {
         let key = key(object);
         let balancers = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
@@ -120,7 +120,7 @@ impl Service {
     }
 }
 
-/// The endpoints of one Service, or a part of them.
+/// An EndpointSlice.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Slice {
@@ -170,7 +170,7 @@ impl Slice {
         Some(format!("{namespace}/{name}"))
     }
 
-    /// Reads one.
+    /// Parses an EndpointSlice.
     pub fn read(object: &Value) -> Result<Self> {
         let checked = || {
             let slice: Self = read(object)?;
@@ -186,7 +186,7 @@ impl Slice {
         checked().with_context(|| format!("the network of e2e: EndpointSlice {}", key(object)))
     }
 
-    /// Returns the endpoints behind a port of the Service: the names of the ports are what connects them.
+    /// Returns the endpoints of a Service port, matched by port name.
     pub fn endpoints(&self, port_name: &str) -> impl Iterator<Item = (&Endpoint, Ipv4Addr, u16)> {
         let ports = self.ports.iter().flatten().filter(move |port| port.name.as_deref().unwrap_or("") == port_name);
         ports.flat_map(|port| {
@@ -196,7 +196,7 @@ impl Slice {
     }
 }
 
-/// A node that has told its address.
+/// A Node that has reported its address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
     pub name: String,
@@ -204,7 +204,7 @@ pub struct Node {
 }
 
 impl Node {
-    /// Reads one; without an internal address there is nothing to connect to.
+    /// Parses a Node. Returns `None` if it has no `InternalIP`.
     pub fn read(object: &Value) -> Result<Option<Self>> {
         let name = object["metadata"]["name"].as_str().context("a Node without a name")?.to_owned();
         let addresses = object["status"]["addresses"].as_array().into_iter().flatten();
@@ -222,7 +222,7 @@ fn read<T: DeserializeOwned>(object: &Value) -> Result<T> {
     T::deserialize(object).context("a field is not what is expected, or not supported here")
 }
 
-/// Fails when a field is none of the values that the proxy knows.
+/// Fails if a field has an unsupported value.
 fn only(field: &str, value: Option<&String>, known: &[&str]) -> Result<()> {
     match value {
         Some(value) if !known.contains(&value.as_str()) => {

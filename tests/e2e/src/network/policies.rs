@@ -1,6 +1,6 @@
-//! NetworkPolicies, as a network plugin enforces them: a Pod that one selects takes the connections that some policy lets in.
+//! Enforces NetworkPolicies as a CNI plugin does: a selected Pod accepts only connections that a policy allows.
 //!
-//! They are judged by the addresses that arrive: behind a node port that is a node's.
+//! Policies see the source address after NAT. For a node port connection, that is a node's address.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -10,12 +10,12 @@ use serde_json::Value;
 
 use super::{GATEWAY, POD_RANGE, objects};
 
-/// What the kubelet asks comes from the node itself, and no policy holds it back. What was translated there has a mark.
+/// Returns the rule that exempts kubelet probes. Masqueraded connections have the same source, but carry a mark.
 fn of_kubelet() -> String {
     format!("ip saddr {GATEWAY} meta mark and 0x4000 == 0 accept")
 }
 
-/// Returns the chains that judge new connections: the first one, and one for each Pod that is selected.
+/// Returns the chains that filter new connections: the entry chain, and one for each selected Pod.
 pub fn chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec<String>>> {
     let mut chains = BTreeMap::from([("policies".to_owned(), vec![of_kubelet()])]);
     for pod in pods {
@@ -63,7 +63,7 @@ fn rules_of(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
     Ok(rules)
 }
 
-/// Returns the addresses of a peer; nothing where no Pod is meant.
+/// Returns the source addresses of a policy peer, or `None` if it selects no Pod.
 fn sources(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
     if peer["namespaceSelector"] == serde_json::json!({}) {
         return Ok(Some(POD_RANGE.to_owned()));
@@ -82,7 +82,7 @@ fn is_meant(selector: &Value, pod: &Value) -> bool {
     wanted.into_iter().all(|(key, value)| pod["metadata"]["labels"][key] == *value)
 }
 
-/// A Pod in the network of its node has no address of its own.
+/// Returns the Pod IP. A `hostNetwork` Pod has none of its own.
 fn address(pod: &Value) -> Option<Ipv4Addr> {
     let has_own = pod["spec"]["hostNetwork"] != true;
     pod["status"]["podIP"].as_str().filter(|_| has_own)?.parse().ok()

@@ -1,4 +1,4 @@
-//! Addresses for Pods.
+//! Allocates Pod IPs.
 
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU16, Ordering};
@@ -8,17 +8,16 @@ use anyhow::{Result, ensure};
 /// The addresses below 10.244.1.0 belong to the fabric.
 const FIRST: u16 = 0x0100;
 
-/// Gives each address once: a message for a Pod that is gone never reaches another one.
+/// Never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
 #[derive(Debug)]
 pub struct Pool(AtomicU16);
 
 impl Pool {
-    /// A pool of which nothing is taken.
     pub const fn new() -> Self {
         Self(AtomicU16::new(FIRST))
     }
 
-    /// Takes the next address.
+    /// Allocates the next address.
     pub fn take(&self) -> Result<Ipv4Addr> {
         loop {
             let next = self.0.fetch_add(1, Ordering::Relaxed);

@@ -1,4 +1,4 @@
-//! kube-proxy's part, and that of a network plugin: keeps the rules of the fabric in step with the objects of the API server.
+//! Simulates kube-proxy and the CNI plugin: syncs the fabric's rules with the objects on the API server.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender, channel};
@@ -15,7 +15,7 @@ use super::policies;
 use super::ruleset::Ruleset;
 use crate::plane::client::{Client, Event};
 
-/// What is watched.
+/// The API versions and kinds to watch.
 const KINDS: [(&str, &str); 5] = [
     ("v1", "Service"),
     ("discovery.k8s.io/v1", "EndpointSlice"),
@@ -24,14 +24,14 @@ const KINDS: [(&str, &str); 5] = [
     ("v1", "Pod"),
 ];
 
-/// The rules for Services, and what they were made of.
+/// Maintains the nftables rules for Services and NetworkPolicies.
 #[derive(Debug, Default)]
 pub struct ServiceProxy {
     applied: Option<Ruleset>,
 }
 
 impl ServiceProxy {
-    /// Makes the rules those of these objects; returns true when that changed any.
+    /// Updates the rules from these objects. Returns true if the rules changed.
     pub fn sync(&mut self, [services, slices, nodes, policies, pods]: &[Vec<Value>; 5]) -> Result<bool> {
         let nodes = nodes.iter().filter_map(|node| Node::read(node).transpose()).collect::<Result<Vec<_>>>()?;
         let ports = backends::ports(services, slices)?;
@@ -44,7 +44,7 @@ impl ServiceProxy {
         Ok(true)
     }
 
-    /// Follows the objects of an API server from now on, until that ends.
+    /// Starts threads that keep the rules in sync until the API server stops.
     pub fn follow(self, client: &Client) -> Following {
         let following = Following::default();
         let (sender, receiver) = channel();
@@ -60,7 +60,7 @@ impl ServiceProxy {
     fn apply(mut self, news: &Receiver<News>) -> Result<()> {
         let mut all: BTreeMap<&'static str, BTreeMap<String, Value>> = BTreeMap::new();
         while let Ok(first) = news.recv() {
-            // What has come meanwhile goes along: one transaction for many changes.
+            // Batch all pending updates into one transaction.
             for (kind, news) in std::iter::once(first).chain(news.try_iter()) {
                 learn(all.entry(kind).or_default(), news);
             }
@@ -72,13 +72,13 @@ impl ServiceProxy {
     }
 }
 
-/// What is heard of the objects of a kind.
+/// An update with the kind that it concerns.
 type News = (&'static str, Learned);
 
 enum Learned {
-    /// These are all.
+    /// The complete list of objects.
     All(Vec<Value>),
-    /// One of them has changed.
+    /// A watch event for one object.
     One(Event),
 }
 
@@ -94,28 +94,28 @@ fn learn(objects: &mut BTreeMap<String, Value>, learned: Learned) {
     }
 }
 
-/// Passes on what is heard until nobody wants it; a watch that breaks off is begun again.
+/// Forwards updates until the receiver is dropped, and restarts the watch when it breaks.
 fn watch(client: &Client, (api_version, kind): (&str, &'static str), news: &Sender<News>) -> Result<()> {
     loop {
-        // What was deleted between two watches is told by neither.
+        // List again, because no watch reports a deletion that happened between two watches.
         let all = client.list(api_version, kind, None);
         let all = all.with_context(|| format!("the rules for Services are old: no list of {kind}"))?;
         if news.send((kind, Learned::All(all))).is_err() {
             return Ok(());
         }
-        // Why it breaks off does not matter: either the list tells, or it goes on.
+        // Ignore watch errors: if the problem persists, the next list request reports it.
         let _ = client.watch(api_version, kind, &mut |event| news.send((kind, Learned::One(event))).is_ok());
     }
 }
 
-/// A proxy at work.
+/// A handle to the running proxy.
 #[derive(Clone, Debug, Default)]
 pub struct Following {
     failure: Arc<Mutex<Option<String>>>,
 }
 
 impl Following {
-    /// Fails when the rules are no longer kept in step, with the reason.
+    /// Fails with the reason if the proxy has stopped syncing the rules.
     pub fn check(&self) -> Result<()> {
         match self.failure.lock().ok().and_then(|failure| failure.clone()) {
             Some(failure) => bail!("{failure}"),
@@ -123,7 +123,7 @@ impl Following {
         }
     }
 
-    /// The first failure is the reason of the others.
+    /// Records the first failure, which is the cause of any later ones.
     fn keep(&self, ended: Result<()>) {
         if let (Err(error), Ok(mut failure)) = (ended, self.failure.lock()) {
             failure.get_or_insert_with(|| format!("{error:#}"));

@@ -1,4 +1,4 @@
-//! The rules of `nft` that make Services out of ports and endpoints: what kube-proxy writes, for all nodes in one kernel.
+//! The nftables rules that implement Services, like those of kube-proxy, but for all nodes in one namespace.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -9,12 +9,12 @@ use super::objects::Node;
 use super::{DNS, POD_RANGE};
 use crate::plane::SERVICE_RANGE;
 
-/// Puts the mark on a connection that will come from the fabric's own address.
+/// Marks a connection for SNAT to the fabric's address.
 const MASQUERADE: &str = "meta mark set meta mark or 0x4000";
 
-/// The chains that the kernel calls by itself, and what they are.
+/// The base chains, each with its hook and its rule.
 ///
-/// What no rule has translated is refused just before the fabric's own rules would drop it.
+/// Untranslated Service traffic is rejected just before the fabric's own rules would drop it.
 const HOOKS: [(&str, &str, &str); 7] = [
     ("prerouting", "nat hook prerouting priority dstnat", "jump services"),
     ("output", "nat hook output priority -100", "jump services"),
@@ -22,20 +22,20 @@ const HOOKS: [(&str, &str, &str); 7] = [
     ("refuse-input", "filter hook input priority filter - 1", "ct state new jump refused"),
     ("refuse-forward", "filter hook forward priority filter - 1", "ct state new jump refused"),
     ("refuse-output", "filter hook output priority filter - 1", "ct state new jump refused"),
-    // Behind every translation of addresses.
+    // After all NAT.
     ("judge", "filter hook postrouting priority 310", "ct state new jump policies"),
 ];
 
-/// All rules for Services, at one time.
+/// A complete set of Service rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ruleset {
-    /// Which clients an endpoint keeps, and for how many seconds.
+    /// The session affinity set of each endpoint, with its timeout in seconds.
     affinities: BTreeMap<String, u32>,
     chains: BTreeMap<String, Vec<String>>,
 }
 
 impl Ruleset {
-    /// Works them out.
+    /// Computes the rules for these Service ports and nodes.
     pub fn new(ports: &[ServicePort], nodes: &[Node]) -> Self {
         let mut rules = Self::default();
         rules.chains.insert("services".into(), Vec::new());
@@ -48,12 +48,12 @@ impl Ruleset {
         if !addresses.is_empty() {
             rules.push("refused", format!("ip daddr {} counter reject", set(addresses)));
         }
-        // Nobody has this address: in a cluster, too, a packet to it is lost.
+        // As in a real cluster, packets to an unassigned cluster IP are dropped.
         rules.push("refused", format!("ip daddr {SERVICE_RANGE} ip daddr != {DNS} counter drop"));
         rules
     }
 
-    /// Adds chains that others have worked out.
+    /// Adds further chains.
     pub fn with(mut self, more: BTreeMap<String, Vec<String>>) -> Self {
         self.chains.extend(more);
         self
@@ -75,7 +75,7 @@ impl Ruleset {
         } else if !port.stays_on_node {
             self.push("services", format!("{all_nodes} {MASQUERADE} goto service/{}", port.name));
         } else {
-            // Pods and the nodes themselves are inside: for them it is as with the Service's own address.
+            // Traffic from Pods and nodes is internal, and is routed like traffic to the cluster IP.
             self.push("services", format!("{all_nodes} ip saddr {POD_RANGE} goto service/{}", port.name));
             self.push("services", format!("{all_nodes} fib saddr type local {MASQUERADE} goto service/{}", port.name));
             for node in nodes {
@@ -84,7 +84,7 @@ impl Ruleset {
         }
     }
 
-    /// Adds what happens at the addresses of a load balancer: as kube-proxy does, it takes what Pods send there too.
+    /// Adds the rules for load balancer addresses. As with kube-proxy, they also apply to traffic from Pods.
     fn add_balancers(&mut self, port: &ServicePort, is_refused: bool) {
         for address in &port.balancers {
             let here = format!("ip daddr {address} tcp dport {}", port.port);
@@ -100,7 +100,7 @@ impl Ruleset {
         }
     }
 
-    /// Adds what happens to a connection from outside that must not leave the node.
+    /// Adds the rules for external connections to one node under `externalTrafficPolicy: Local`.
     fn add_on_node(&mut self, port: &ServicePort, number: u16, node: &Node) {
         let here = format!("ip daddr {} tcp dport {number}", node.address);
         let endpoints = port.on_node(&node.name);
@@ -112,7 +112,7 @@ impl Ruleset {
         }
     }
 
-    /// Adds the chain of this name, which chooses one of the endpoints; returns the name.
+    /// Adds a chain that picks one of the endpoints, and returns its name.
     fn balance(&mut self, name: &str, port: &ServicePort, endpoints: &[&Endpoint]) -> String {
         let chains: Vec<String> = endpoints.iter().map(|endpoint| self.endpoint(port, endpoint)).collect();
         if let Some(seconds) = port.affinity {
@@ -129,14 +129,14 @@ impl Ruleset {
         name.to_owned()
     }
 
-    /// Adds the chain that sends a connection to one endpoint, unless it is there; returns its name.
+    /// Adds the DNAT chain of one endpoint if it is missing, and returns its name.
     fn endpoint(&mut self, port: &ServicePort, endpoint: &Endpoint) -> String {
         let Endpoint { address, port: number, .. } = endpoint;
         let chain = format!("endpoint/{}/{address}/{number}", port.name);
         if self.chains.contains_key(&chain) {
             return chain;
         }
-        // A Pod that reaches itself through its Service must not see its own address as the other end.
+        // Masquerade hairpin traffic, so that a Pod does not see its own address as the peer.
         self.push(&chain, format!("ip saddr {address} {MASQUERADE}"));
         if let Some(seconds) = port.affinity {
             let name = affinity(&chain, seconds);
@@ -151,10 +151,10 @@ impl Ruleset {
         self.chains.entry(chain.to_owned()).or_default().push(rule);
     }
 
-    /// Writes the transaction that puts these rules in the place of the previous ones.
+    /// Returns the `nft` transaction that replaces the previous rules with these.
     ///
-    /// A set that stays is not made anew: it remembers which client is where. Without previous rules, what another
-    /// proxy left is deleted.
+    /// Affinity sets that are still needed are kept, so that clients keep their endpoints. Without previous rules, the
+    /// transaction deletes any table that another proxy left.
     pub fn transaction(&self, previous: Option<&Self>) -> String {
         let clear = if previous.is_some() { "flush" } else { "delete" };
         let mut text = format!("add table ip services\n{clear} table ip services\nadd table ip services\n");
@@ -189,7 +189,7 @@ impl Ruleset {
     }
 }
 
-/// The time is part of the name, because the kernel does not let it change.
+/// Returns the name of an affinity set. It includes the timeout, which the kernel does not allow to change.
 fn affinity(endpoint_chain: &str, seconds: u32) -> String {
     format!("clients/{seconds}/{endpoint_chain}")
 }

@@ -1,8 +1,8 @@
 //! The cgroups of real nodes, for cgroup v1 and v2.
 //!
-//! Every kubelet wants `/kubepods`, so each node gets its own cgroup as the root of a cgroup namespace. With v1 it lies
-//! below the caller's, whose limits then apply. With v2, a cgroup that has processes cannot delegate controllers, so it
-//! lies below the nearest ancestor that does.
+//! Every kubelet uses `/kubepods`, so each node gets its own cgroup as the root of a cgroup namespace. With v1 it is a
+//! child of the caller's cgroup, whose limits then apply. With v2, a cgroup that has processes cannot delegate
+//! controllers, so the parent is the nearest ancestor that does.
 //!
 //! Cgroups outlive their processes. The process outside the namespaces removes them, also those of an interrupted run.
 
@@ -19,10 +19,10 @@ use crate::sandbox::tmpfs;
 
 const MOUNTS: &str = "/sys/fs/cgroup";
 
-/// The cgroup of a run is named by this and the ID of its outermost process.
+/// The name of a run's cgroup is this prefix and the PID of its outermost process.
 const PREFIX: &str = "rmq-e2e-";
 
-/// The variable with that ID.
+/// The environment variable that holds the PID of the run's outermost process.
 pub const RUN: &str = "RMQ_E2E_RUN";
 
 /// The v2 controllers that the kubelet requires.

@@ -1,4 +1,4 @@
-//! The configuration of a node's programs. Each setting that differs from an ordinary node has its reason beside it.
+//! The configuration of containerd, the kubelet and kube-proxy. Comments explain each non-default setting.
 
 use std::process::Command;
 
@@ -10,7 +10,7 @@ use super::init::Spec;
 use crate::network::DNS;
 use crate::network::dns::DOMAIN;
 
-/// The Pods of all real nodes. Test clients have addresses below it, so kube-proxy masquerades their connections.
+/// The Pod CIDR of all real nodes. Test clients are outside it, so kube-proxy masquerades their connections.
 const CLUSTER_RANGE: &str = "10.244.128.0/17";
 
 pub(super) fn pod_range(node: u8) -> String {
@@ -58,15 +58,15 @@ pub(super) fn kubelet(spec: &Spec) -> Result<Command> {
         "apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration",
         "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock",
         "clusterDNS": [DNS], "clusterDomain": DOMAIN, "resolvConf": "",
-        // Only the namespaces of the run reach its port.
+        // The kubelet's port is reachable only from within the sandbox.
         "authentication": {"anonymous": {"enabled": true}, "webhook": {"enabled": false}},
         "authorization": {"mode": "AlwaysAllow"},
         "cgroupDriver": "cgroupfs", "failCgroupV1": false, "failSwapOn": false,
-        // It must neither change the kernel's settings nor ask for more than this process has.
+        // The kubelet must not change sysctls or raise the limits of this process.
         "protectKernelDefaults": true, "oomScoreAdj": 0, "makeIPTablesUtilChains": false,
         "maxOpenFiles": getrlimit(Resource::RLIMIT_NOFILE)?.1,
         "volumePluginDir": "/var/lib/kubelet/flex",
-        // The images cannot be pulled again, and the free space is the machine's. Limits of an emptyDir still apply.
+        // Images cannot be pulled again, and the free disk space is the host's. `emptyDir` limits still apply.
         "imageGCHighThresholdPercent": 100,
         "evictionHard": signals.into_iter().map(|signal| (signal.to_owned(), json!("0%"))).collect::<serde_json::Map<_, _>>(),
     });
@@ -82,7 +82,7 @@ pub(super) fn kube_proxy(spec: &Spec) -> Command {
     let mut command = Command::new("kube-proxy");
     command.arg("--kubeconfig").arg(&spec.kubeconfig).arg("--proxy-mode=nftables");
     command.arg(format!("--cluster-cidr={CLUSTER_RANGE}")).arg("--oom-score-adj=0");
-    // The size of the conntrack table is a setting of the machine.
+    // The conntrack settings are global to the host, so leave them unchanged.
     command.args([
         "--conntrack-max-per-core=0",
         "--conntrack-tcp-timeout-established=0",

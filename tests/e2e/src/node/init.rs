@@ -1,4 +1,4 @@
-//! The first process of a real node: it isolates the node from the machine, starts its programs and reaps orphans.
+//! PID 1 of a real node: it isolates the node from the host, starts its programs and reaps orphans.
 
 use std::fs::{self, File};
 use std::net::Ipv4Addr;
@@ -20,7 +20,7 @@ use crate::tools::NodeTools;
 /// The subcommand of this program that runs a node.
 pub const SUBCOMMAND: &str = "node";
 
-/// The global sysctls that the kubelet requires. It is shown plain files with these values.
+/// The global sysctls that the kubelet requires. Plain files with these values are mounted over them.
 const KERNEL_DEFAULTS: [(&str, &str); 6] = [
     ("vm/overcommit_memory", "1"),
     ("vm/panic_on_oom", "0"),
@@ -30,7 +30,7 @@ const KERNEL_DEFAULTS: [(&str, &str); 6] = [
     ("kernel/keys/root_maxbytes", "25000000"),
 ];
 
-/// One node.
+/// The configuration of one node.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct Spec {
     pub(super) name: String,
@@ -51,7 +51,7 @@ pub fn run(file: &Path) -> Result<()> {
     isolate(&spec)?;
     let path = spec.tools.programs.iter().cloned().chain(["/usr/sbin", "/usr/bin", "/sbin", "/bin"].map(PathBuf::from));
     let path = std::env::join_paths(path)?;
-    // No proxy or credential of the caller reaches the node.
+    // Keep the caller's proxy settings and credentials out of the node.
     let prepare = |command: &mut Command| {
         command.env_clear().env("PATH", &path).stdin(Stdio::null());
     };
@@ -99,7 +99,7 @@ fn isolate(spec: &Spec) -> Result<()> {
         fs::write(&file, format!("{value}\n"))?;
         bind(&file, &sysctls.join(name))?;
     }
-    // `/run` belongs to the run, and holds the node's files. These directories in it are the node's own.
+    // `/run` is shared with the run and holds the node's files. Only these subdirectories are private to the node.
     for directory in ["/run/containerd", "/run/netns"] {
         fs::create_dir_all(directory)?;
         tmpfs(Path::new(directory), "mode=755")?;

@@ -1,6 +1,6 @@
 //! Real nodes: the kubelet, containerd, runc and kube-proxy, each node in its own namespaces and cgroups.
 //!
-//! A node is a machine on the fabric, which routes its Pod range to it. [`init`] is its first process.
+//! A node is a host on the fabric, which routes its Pod range to it. [`init`] is its PID 1.
 //!
 //! **Invariant:** a node changes nothing outside its namespaces, except for the cgroups that it creates ([`cgroup`]).
 
@@ -42,13 +42,11 @@ pub struct RealNodes {
     _hosts: Vec<Host>,
 }
 
-/// What every node of a run is started with.
+/// The settings that all nodes of a run share.
 pub struct Launch<'a> {
     /// The programs and images.
     pub tools: &'a NodeTools,
-    /// The directory of the run.
     pub scratch: &'a Scratch,
-    /// The control plane.
     pub plane: &'a Plane,
     /// The directory for the logs of the node's programs.
     pub logs: &'a Path,

@@ -1,4 +1,4 @@
-//! The Kubernetes API over HTTPS: as much of it as a kubelet and a test need.
+//! A minimal Kubernetes API client for the simulated kubelet and the scenarios.
 
 use std::fmt;
 use std::io::{BufRead, BufReader};
@@ -13,7 +13,7 @@ use ureq::{Agent, Body};
 
 use super::kind;
 
-/// The name under which objects of a scenario are applied.
+/// The field manager for server-side apply.
 const FIELD_MANAGER: &str = "kubectl";
 
 /// A client of one API server; clones share their connections.
@@ -25,12 +25,11 @@ pub struct Client {
     warnings: Arc<Mutex<Vec<String>>>,
 }
 
-/// A refusal of the API server.
+/// An error response from the API server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     /// The HTTP status: 404, 409, 422.
     pub status: u16,
-    /// What it says.
     pub message: String,
 }
 
@@ -42,19 +41,19 @@ impl fmt::Display for Refusal {
 
 impl std::error::Error for Refusal {}
 
-/// A change of an object that is watched.
+/// A watch event.
 #[derive(Clone, Debug)]
 pub struct Event {
     /// `ADDED`, `MODIFIED` or `DELETED`.
     pub kind: String,
-    /// The object after it.
+    /// The object after the change.
     pub object: Value,
 }
 
 impl Client {
-    /// Makes a client that shows this token.
+    /// Creates a client that authenticates with this bearer token.
     pub fn new(base: &str, token: &str) -> Self {
-        // The certificate is the server's own; both ends are in a namespace that nobody else can reach.
+        // The certificate is self-signed, and both ends are in the sandbox's private network namespace.
         let tls = TlsConfig::builder().disable_verification(true).build();
         let config = Agent::config_builder().tls_config(tls).http_status_as_error(false).build();
         Self {
@@ -65,12 +64,12 @@ impl Client {
         }
     }
 
-    /// Returns true when the server says that it is ready.
+    /// Returns true if `/readyz` succeeds.
     pub fn is_ready(&self) -> bool {
         self.call(&Method::GET, "/readyz", None).is_ok_and(|response| response.status().is_success())
     }
 
-    /// Returns the object at a path, or nothing when there is none.
+    /// Returns the object at an API path, or `None` if it does not exist.
     pub fn find(&self, path: &str) -> Result<Option<Value>> {
         match self.json(&Method::GET, path, None) {
             Err(error) if is_refused_with(&error, 404) => Ok(None),
@@ -84,12 +83,12 @@ impl Client {
         Ok(list["items"].as_array().cloned().unwrap_or_default())
     }
 
-    /// Returns an object that must be there.
+    /// Returns an object by name. Fails if it does not exist.
     pub fn get(&self, api_version: &str, kind: &str, namespace: Option<&str>, name: &str) -> Result<Value> {
         self.json(&Method::GET, &format!("{}/{name}", kind::collection(api_version, kind, namespace)?), None)
     }
 
-    /// Returns the object that another one names; it must be there.
+    /// Returns the live version of an object. Fails if it does not exist.
     pub fn read(&self, object: &Value) -> Result<Value> {
         self.json(&Method::GET, &kind::path(object)?, None)
     }
@@ -101,19 +100,19 @@ impl Client {
         self.json(&Method::POST, collection, Some(("application/json", object)))
     }
 
-    /// Applies an object as `kubectl apply --server-side` does, unknown fields refused.
+    /// Applies an object like `kubectl apply --server-side`, with strict field validation.
     pub fn apply(&self, object: &Value) -> Result<Value> {
         let path = format!("{}?fieldManager={FIELD_MANAGER}&fieldValidation=Strict", kind::path(object)?);
         self.json(&Method::PATCH, &path, Some(("application/apply-patch+yaml", object)))
     }
 
-    /// Changes the fields that the patch names (JSON merge patch); `subresource` is "" or "/status".
+    /// Sends a JSON merge patch. `subresource` is "" or "/status".
     pub fn patch(&self, object: &Value, subresource: &str, patch: &Value) -> Result<Value> {
         let target = format!("{}{subresource}", kind::path(object)?);
         self.json(&Method::PATCH, &target, Some(("application/merge-patch+json", patch)))
     }
 
-    /// Deletes an object; one that is gone already is no error.
+    /// Deletes an object. A missing object is not an error.
     pub fn delete(&self, object: &Value, options: &Value) -> Result<()> {
         match self.json(&Method::DELETE, &kind::path(object)?, Some(("application/json", options))) {
             Err(error) if is_refused_with(&error, 404) => Ok(()),
@@ -121,7 +120,7 @@ impl Client {
         }
     }
 
-    /// Calls back for every object of a kind that there is and for every change, until `each` says false.
+    /// Calls the callback for every existing object of a kind and then for every change, until it returns false.
     pub fn watch(&self, api_version: &str, kind: &str, each: &mut dyn FnMut(Event) -> bool) -> Result<()> {
         let path = kind::collection(api_version, kind, None)?;
         let list = self.json(&Method::GET, &path, None)?;
@@ -146,7 +145,7 @@ impl Client {
         Ok(())
     }
 
-    /// Returns the warnings since the last call of this: deprecated fields, Pod Security.
+    /// Returns and clears the API server's warnings, such as deprecated fields and Pod Security violations.
     pub fn take_warnings(&self) -> Vec<String> {
         self.warnings.lock().map(|mut warnings| std::mem::take(&mut *warnings)).unwrap_or_default()
     }
@@ -155,7 +154,7 @@ impl Client {
         let mut response = self.call(method, path, body)?;
         let status = response.status();
         self.keep_warnings(&response);
-        // 20 MB hold every list of a test.
+        // 20 MB is enough for every list in these tests.
         let text = response.body_mut().with_config().limit(20_000_000).read_to_string()?;
         let answer: Value = serde_json::from_str(&text).unwrap_or_else(|_| json!({"message": text}));
         if status.is_success() {
@@ -189,12 +188,12 @@ impl Client {
     }
 }
 
-/// Returns true when the API server has not judged a request: it did not answer, or could not do its work.
+/// Returns true if a request got no response or a 5xx status.
 pub fn is_unanswered(error: &anyhow::Error) -> bool {
     error.downcast_ref::<Refusal>().is_none_or(|refusal| refusal.status >= 500)
 }
 
-/// Returns true when the API server refused with this status.
+/// Returns true if the API server rejected a request with this status.
 pub fn is_refused_with(error: &anyhow::Error, status: u16) -> bool {
     error.downcast_ref::<Refusal>().is_some_and(|refusal| refusal.status == status)
 }

@@ -1,7 +1,7 @@
-//! A disk whose machine can lose its power: what a process has written and nobody has flushed is gone.
+//! A disk that can lose power, which discards all unflushed writes.
 //!
-//! Everything else of a run lies in memory, where a killed process leaves all that it wrote. Here a file system on a file
-//! stands between: the file has only what a real disk would have been given.
+//! Other volumes are on a tmpfs, where every write of a killed process survives. This one is a loop-mounted file
+//! system, whose image file holds only the data that would have reached a real disk.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -12,10 +12,10 @@ use anyhow::{Context, Result, bail};
 use crate::process::output;
 use crate::sandbox::Scratch;
 
-/// Sparse: only what is written takes memory.
+/// The image is sparse, so only written blocks use memory.
 const SIZE: u64 = 1 << 30;
 
-/// A file system that is mounted over a folder for the rest of the run.
+/// A file system that stays mounted on a directory for the rest of the run.
 #[derive(Debug)]
 pub struct Disk {
     image: PathBuf,
@@ -23,7 +23,7 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// Makes one over a folder.
+    /// Creates an ext4 file system and mounts it on a directory.
     pub fn over(folder: &Path, scratch: &Scratch) -> Result<Self> {
         std::fs::create_dir_all(folder)?;
         let disk = Self { image: scratch.path("disk.img"), found: scratch.folder("disk-found")? };
@@ -33,7 +33,7 @@ impl Disk {
         Ok(disk)
     }
 
-    /// Gives a folder on it the files that the machine finds when it has power again; nobody may be writing there.
+    /// Resets a directory on the disk to its content after a power failure. No process may be writing to it.
     pub fn lose_power(&self, folder: &Path) -> Result<()> {
         let image = self.image.with_extension("found");
         self.copy(&image)?;
@@ -45,7 +45,7 @@ impl Disk {
         std::fs::remove_file(&image).context("cannot remove the copy of the disk")
     }
 
-    /// The kernel writes a little by itself: a copy is of one moment when nothing was written meanwhile.
+    /// Copies the image, and retries if the kernel wrote to it meanwhile, so that the copy is consistent.
     fn copy(&self, to: &Path) -> Result<()> {
         let written = || std::fs::metadata(&self.image).and_then(|image| image.modified());
         for _ in 0..20 {

@@ -1,9 +1,9 @@
-//! Where the API server keeps the objects of a kind.
+//! Maps Kubernetes kinds to API paths.
 
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-/// Kind, plural, and whether its objects are in namespaces.
+/// The kind, its plural, and whether it is namespaced.
 const KINDS: [(&str, &str, bool); 23] = [
     ("Certificate", "certificates", true),
     ("ConfigMap", "configmaps", true),
@@ -30,9 +30,9 @@ const KINDS: [(&str, &str, bool); 23] = [
     ("StorageClass", "storageclasses", false),
 ];
 
-/// Returns the path of the objects of a kind: `/apis/apps/v1/namespaces/mq/statefulsets`.
+/// Returns the collection path of a kind, such as `/apis/apps/v1/namespaces/mq/statefulsets`.
 ///
-/// Without a namespace, the path of all of them.
+/// Without a namespace, the path covers all namespaces.
 pub fn collection(api_version: &str, kind: &str, namespace: Option<&str>) -> Result<String> {
     let known = KINDS.iter().find(|known| known.0 == kind);
     let (_, plural, namespaced) =
@@ -44,7 +44,7 @@ pub fn collection(api_version: &str, kind: &str, namespace: Option<&str>) -> Res
     })
 }
 
-/// Returns the path of an object by what it says of itself.
+/// Returns the API path of an object from its `apiVersion`, `kind` and `metadata`.
 pub fn path(object: &Value) -> Result<String> {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str);
     let api_version = text("/apiVersion").context("an object without apiVersion")?;

@@ -1,4 +1,4 @@
-//! The control plane: the real etcd, API server, scheduler and controllers on loopback addresses of the fabric.
+//! The control plane: the real etcd, API server, scheduler and controller manager, running on the fabric.
 
 pub mod client;
 pub mod disk;
@@ -19,15 +19,15 @@ use crate::process::{self, Daemon, wait_for};
 use crate::sandbox::Scratch;
 use client::Client;
 
-/// The addresses of Services.
+/// The Service CIDR.
 pub const SERVICE_RANGE: &str = "10.96.0.0/16";
 
-/// By this the API server knows whoever may do everything.
+/// The bearer token of the cluster administrator.
 pub const TOKEN: &str = "e2e";
 
 const NODE_KUBECONFIG: &str = "kubeconfig-of-nodes";
 
-/// The controllers whose work the tests look at; the others would only cost time.
+/// The controllers that the tests depend on. The others would only use CPU.
 const CONTROLLERS: [&str; 17] = [
     "deployment-controller",
     "disruption-controller",
@@ -48,35 +48,34 @@ const CONTROLLERS: [&str; 17] = [
     "ttl-after-finished-controller",
 ];
 
-/// What tells one control plane of a run from another.
+/// The settings that differ between the control planes of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Settings {
-    /// The folder of its files.
+    /// The name of its scratch subdirectory.
     pub name: &'static str,
-    /// The port of the API server; etcd has the next two.
+    /// The API server's port. etcd uses the next two.
     pub port: u16,
     /// The node ports that the API server allows.
     pub node_ports: &'static str,
 }
 
 impl Settings {
-    /// What an API server has unless it is told otherwise.
+    /// The API server's default node port range.
     pub const STOCK_NODE_PORTS: &str = "30000-32767";
 }
 
-/// How the Pods of a StatefulSet are restarted.
+/// The rolling update behaviour of the StatefulSet controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rollouts {
-    /// As this version of Kubernetes does it.
+    /// The behaviour of the current Kubernetes version.
     Usual,
-    /// As Kubernetes did it before 1.37: a Pod that is down does not keep it from stopping the next.
+    /// The behaviour before Kubernetes 1.37: an unavailable Pod does not prevent the controller from deleting the next.
     Older,
 }
 
 /// A running control plane.
 #[derive(Debug)]
 pub struct Plane {
-    /// What talks to it.
     pub client: Client,
     /// For `kubectl`, CoreDNS and Helm.
     pub kubeconfig: PathBuf,
@@ -86,7 +85,7 @@ pub struct Plane {
 }
 
 impl Plane {
-    /// Starts etcd and the API server and waits until it is ready.
+    /// Starts etcd and the API server, and waits until the API server is ready.
     pub fn start(kubernetes: &Path, scratch: &Scratch, settings: Settings) -> Result<Self> {
         let folder = scratch.folder(settings.name)?;
         write_keys(&folder, settings.port)?;
@@ -118,17 +117,17 @@ impl Plane {
         Ok(())
     }
 
-    /// Starts the controllers anew, so that they restart the Pods of StatefulSets like this.
+    /// Restarts the controller manager with this StatefulSet rollout behaviour.
     pub fn roll_out(&self, kubernetes: &Path, rollouts: Rollouts) -> Result<()> {
         let folder = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
         let mut daemons = self.daemons.lock().unwrap_or_else(PoisonError::into_inner);
-        // They were started last. Two at once would undo each other's work.
+        // The controller manager was started last. Stop it first, because two instances would conflict.
         drop(daemons.pop());
         daemons.push(start_controllers(kubernetes, folder, &self.kubeconfig, rollouts, self.nodes)?);
         Ok(())
     }
 
-    /// Adds the types of a folder, as a cluster has them in which others have installed their operators.
+    /// Installs the CRDs from a directory, and waits until they are established.
     pub fn learn(&self, kubernetes: &Path, types: &Path) -> Result<()> {
         let mut apply = self.kubectl(kubernetes);
         process::output(apply.args(["apply", "--server-side", "-f"]).arg(types))?;
@@ -137,7 +136,7 @@ impl Plane {
         process::output(wait.arg(types)).map(drop)
     }
 
-    /// Returns host and port at which Pods find the API server.
+    /// Returns the host and port at which Pods reach the API server.
     pub fn address(&self) -> (String, u16) {
         (GATEWAY.to_string(), self.port)
     }
@@ -147,17 +146,17 @@ impl Plane {
         self.kubeconfig.with_file_name(NODE_KUBECONFIG)
     }
 
-    /// Returns the file with the certificate by which the API server is known.
+    /// Returns the path of the API server's certificate.
     pub fn certificate(&self) -> PathBuf {
         self.kubeconfig.with_file_name("certificates").join("apiserver.crt")
     }
 
-    /// Fails when a part of it has ended.
+    /// Fails if a control plane process has exited.
     pub fn check(&self) -> Result<()> {
         self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter_mut().try_for_each(Daemon::check)
     }
 
-    /// Returns the real `kubectl` for this control plane.
+    /// Returns a `kubectl` command for this control plane.
     pub fn kubectl(&self, kubernetes: &Path) -> Command {
         let mut command = Command::new(kubernetes.join("kubectl"));
         command.env("KUBECONFIG", &self.kubeconfig);
@@ -165,7 +164,7 @@ impl Plane {
     }
 }
 
-/// Writes what the parts know each other by: the key of service account tokens, the one user, the kubeconfig.
+/// Writes the service account signing key, the administrator's token file and the kubeconfigs.
 fn write_keys(folder: &Path, port: u16) -> Result<()> {
     let (private, public) = (folder.join("tokens.key"), folder.join("tokens.pub"));
     let mut generate = Command::new("openssl");
@@ -205,13 +204,13 @@ fn api_server(kubernetes: &Path, folder: &Path, settings: Settings) -> Command {
     let mut command = Command::new(kubernetes.join("kube-apiserver"));
     let in_folder = |flag: &str, name: &str| format!("{flag}={}", folder.join(name).display());
     command.args([
-        // Pods find it at the fabric's own address; its certificate is for that.
+        // Pods connect to the fabric's address, for which the certificate is issued.
         "--bind-address=0.0.0.0",
         "--authorization-mode=RBAC",
         "--service-account-issuer=https://kubernetes.default.svc",
         "--endpoint-reconciler-type=none",
         "--kubelet-preferred-address-types=InternalIP",
-        // As installers set it; the default refuses privileged containers of anyone.
+        // Installers set this flag. By default, the API server rejects all privileged containers.
         "--allow-privileged=true",
     ]);
     command.arg(format!("--advertise-address={GATEWAY}"));
@@ -244,7 +243,7 @@ fn start_controllers(
     command.arg(format!("--controllers={}", CONTROLLERS.join(",")));
     // With real nodes, every setting is the default of their version.
     if nodes == Nodes::Simulated {
-        // A node that is silent for so long is unreachable: 50 s in a cluster, shorter here to save time.
+        // The time until a node counts as unreachable is 50 s by default, and shorter here to save time.
         command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);
         command.arg(format!("--feature-gates=MaxUnavailableStatefulSet={}", rollouts == Rollouts::Usual));
     }

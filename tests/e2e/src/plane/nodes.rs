@@ -1,4 +1,4 @@
-//! Nodes as objects, and the heartbeats by which the control plane knows that they live.
+//! The Node objects and heartbeats of simulated nodes.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,16 +10,16 @@ use serde_json::{Value, json};
 
 use super::client::Client;
 
-/// A node of the judge.
+/// A simulated node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its name, which is also its host name label.
+    /// The node name, which is also its `kubernetes.io/hostname` label.
     pub name: String,
-    /// Its address on the LAN.
+    /// The node's `InternalIP`.
     pub address: String,
 }
 
-/// The thread that reports for all nodes; it ends with this value.
+/// The thread that sends the heartbeats of all nodes. Dropping this stops it.
 #[derive(Debug)]
 pub struct Heartbeats(Arc<AtomicBool>);
 
@@ -30,7 +30,7 @@ impl From<(&str, &str)> for Node {
 }
 
 impl Node {
-    /// Creates the object, ready for Pods.
+    /// Creates the Node object and reports it as ready.
     pub fn create(&self, client: &Client) -> Result<()> {
         let labels = json!({
             "kubernetes.io/hostname": self.name,
@@ -46,7 +46,7 @@ impl Node {
         json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}})
     }
 
-    /// Reports the node as a healthy kubelet does: status and lease.
+    /// Updates the node's status and lease, as a healthy kubelet does.
     fn report(&self, client: &Client) -> Result<()> {
         let now = jiff::Timestamp::now();
         let seconds = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
@@ -76,14 +76,15 @@ impl Node {
 }
 
 impl Heartbeats {
-    /// Reports every node that `is_down` does not name, every 2 s; a machine that is no node is refused.
+    /// Sends a heartbeat every 2 s for each node that is not down. It has no effect for a machine without a Node
+    /// object.
     pub fn start(client: &Client, nodes: Vec<Node>, is_down: impl Fn(&str) -> bool + Send + 'static) -> Self {
         let ended = Arc::new(AtomicBool::default());
         let (client, flag) = (client.clone(), Arc::clone(&ended));
         thread::spawn(move || {
             while !flag.load(Ordering::Relaxed) {
                 for node in nodes.iter().filter(|node| !is_down(&node.name)) {
-                    // A report that fails is made again; when all fail, the node becomes unreachable, as it should.
+                    // The next iteration retries. If all heartbeats fail, the node correctly becomes unreachable.
                     let _ = node.report(&client);
                 }
                 thread::sleep(Duration::from_secs(2));

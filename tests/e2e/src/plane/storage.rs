@@ -1,7 +1,7 @@
-//! Storage classes, and the provisioner behind them.
+//! The StorageClasses and their provisioner.
 //!
-//! `on-node` (the default) gives a folder of the node that the scheduler chose, as a local-path provisioner does: the
-//! Pod stays with its data. `shared` gives a folder that every node reaches, as network storage does.
+//! `on-node` (the default) provisions a directory on the selected node, like a local-path provisioner, which pins the
+//! Pod to that node. `shared` provisions a directory that every node can mount, like network storage.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -15,18 +15,18 @@ use super::client::Client;
 use crate::kubelet::volumes::{bytes, node_path, shared_path};
 use crate::sandbox::Scratch;
 
-/// The class of folders on one node.
+/// The StorageClass of node-local volumes.
 const ON_NODE: &str = "on-node";
 
-/// The class of folders that every node reaches.
+/// The StorageClass of network volumes.
 pub const SHARED: &str = "shared";
 
-/// The thread that provides volumes; it ends with this value.
+/// The thread that provisions volumes. Dropping this stops it.
 #[derive(Debug)]
 pub struct Provisioner(Arc<AtomicBool>);
 
 impl Provisioner {
-    /// Creates the classes and starts to provide for claims that a scheduled Pod waits for.
+    /// Creates the StorageClasses, and starts provisioning the PVCs for which the scheduler has selected a node.
     pub fn start(client: &Client, scratch: &Scratch) -> Result<Self> {
         for class in [ON_NODE, SHARED] {
             let is_default = json!({"storageclass.kubernetes.io/is-default-class": (class == ON_NODE).to_string()});
@@ -40,7 +40,7 @@ impl Provisioner {
         let (client, scratch, flag) = (client.clone(), scratch.clone(), Arc::clone(&ended));
         thread::spawn(move || {
             while !flag.load(Ordering::Relaxed) {
-                // A claim that could not be served is served the next time.
+                // A failed PVC is retried in the next iteration.
                 let _ = provide_all(&client, &scratch);
                 thread::sleep(Duration::from_millis(300));
             }
@@ -68,7 +68,7 @@ fn provide_all(client: &Client, scratch: &Scratch) -> Result<()> {
     Ok(())
 }
 
-/// Gives a claim that was enlarged what it asks for: a folder has no size of its own.
+/// Completes a PVC expansion. Only the objects change, because a directory has no size.
 fn grow(client: &Client, claim: &Value) -> Result<()> {
     let (wanted, given) = (&claim["spec"]["resources"]["requests"], &claim["status"]["capacity"]);
     let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), bytes);
@@ -105,7 +105,7 @@ fn provide(client: &Client, scratch: &Scratch, claim: &Value, node: &str) -> Res
         std::fs::create_dir_all(shared_path(scratch, &path))?;
         volume["spec"]["nfs"] = json!({"server": "storage.e2e", "path": path});
     } else {
-        // A real node has a disk of its own only below /var.
+        // On a real node, only paths under /var map to the node's disk.
         let path = format!("/var/lib{path}");
         std::fs::create_dir_all(node_path(scratch, node, &path))?;
         volume["spec"]["local"] = json!({"path": path});

@@ -1,4 +1,4 @@
-//! What a kubelet tells of claims: how much of each volume is used, as its file system says.
+//! The kubelet's volume usage metrics, computed from each volume's file system.
 
 use std::fmt::Write as _;
 
@@ -10,7 +10,7 @@ use crate::kubelet::volumes::{node_path, shared_path};
 use crate::plane::client::Client;
 use crate::sandbox::Scratch;
 
-/// Returns the metrics of every claim.
+/// Returns the `kubelet_volume_stats_*` metrics of every PVC.
 pub fn metrics(client: &Client, scratch: &Scratch) -> Result<String> {
     let mut text = String::new();
     for volume in client.list("v1", "PersistentVolume", None)? {

@@ -1,4 +1,4 @@
-//! The Pods as Prometheus finds them in Kubernetes (`discovery/kubernetes/pod.go`): Debian builds it without that part.
+//! Reimplements Prometheus's Pod discovery (`discovery/kubernetes/pod.go`), which the Debian build omits.
 
 use anyhow::Result;
 use serde_json::{Map, Value, json};
@@ -43,7 +43,7 @@ fn of_pod(pod: &Value) -> Vec<Value> {
     ports.map(target).collect()
 }
 
-/// Returns the name of a label of Kubernetes as Prometheus writes it.
+/// Converts a Kubernetes label name into a valid Prometheus label name.
 pub fn sanitized(label: &str) -> String {
     label.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '_' }).collect()
 }

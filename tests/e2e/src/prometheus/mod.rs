@@ -1,4 +1,4 @@
-//! The real Prometheus: it finds and scrapes the Pods as the rendered `PodMonitor` says, and has the rendered rules.
+//! Runs a real Prometheus with the rendered `PodMonitor` and `PrometheusRule`.
 
 mod claims;
 mod discovery;
@@ -20,29 +20,27 @@ use server::Server;
 
 const ADDRESS: &str = "127.0.0.1:9090";
 
-/// Everything that an alert waits for is waited for this many times as short.
+/// The factor by which the `for` duration of every alert is shortened.
 pub const FASTER: u32 = 10;
 
-/// A running Prometheus; it ends when it is dropped.
+/// A running Prometheus. Dropping it kills the process.
 pub struct Prometheus {
     agent: Agent,
     _daemon: Daemon,
     _server: Server,
 }
 
-/// An alert that fires: its name, and what tells it from others of this name.
+/// A firing alert.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Firing {
-    /// The name.
     pub name: String,
-    /// Its severity.
     pub severity: String,
-    /// What it says.
+    /// The `summary` annotation.
     pub summary: String,
 }
 
 impl Prometheus {
-    /// Starts it for one cluster, with the rules as they were rendered but for their patience.
+    /// Starts Prometheus for one release. The rules are as rendered, except for shorter `for` durations.
     pub fn start(release: &Release) -> Result<Self> {
         let world = &release.world;
         let programs = world.tools.prometheus.as_ref().context("the scenario does not say that it needs Prometheus")?;
@@ -78,14 +76,14 @@ impl Prometheus {
         Ok(Self { agent, _daemon: daemon, _server: server })
     }
 
-    /// Returns what a query finds now: each series with its value.
+    /// Runs an instant query, and returns each series with its value.
     pub fn query(&self, query: &str) -> Result<Vec<Value>> {
         let request = self.agent.get(format!("http://{ADDRESS}/api/v1/query")).query("query", query);
         let answer = answer(request.call()?).with_context(|| query.to_owned())?;
         Ok(answer["result"].as_array().cloned().unwrap_or_default())
     }
 
-    /// Returns the alerts that fire.
+    /// Returns the firing alerts.
     pub fn firing(&self) -> Result<BTreeSet<Firing>> {
         let answer = answer(self.agent.get(format!("http://{ADDRESS}/api/v1/alerts")).call()?)?;
         let alerts = answer["alerts"].as_array().context("no list of alerts")?;
@@ -109,13 +107,13 @@ fn answer(mut response: ureq::http::Response<ureq::Body>) -> Result<Value> {
     Ok(answer["data"].take())
 }
 
-/// Returns the rules of a cluster as a file of Prometheus has them.
+/// Returns the rendered `PrometheusRule` in the format of a Prometheus rule file.
 pub fn rules(objects: &[Value]) -> Result<Value> {
     let rules = objects.iter().find(|object| object["kind"] == "PrometheusRule");
     Ok(rules.context("no PrometheusRule was rendered")?["spec"].clone())
 }
 
-/// Has `promtool` read the rules.
+/// Validates the rules with `promtool`.
 fn check(programs: &Path, folder: &Path, rules: &Value) -> Result<()> {
     let file: PathBuf = folder.join("rendered.json");
     std::fs::write(&file, rules.to_string())?;

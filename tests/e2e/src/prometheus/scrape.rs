@@ -1,6 +1,6 @@
-//! What the Prometheus Operator makes of a `PodMonitor` (`pkg/prometheus/promcfg.go`, `generatePodMonitorConfig`).
+//! Translates a `PodMonitor` as the Prometheus Operator does (`pkg/prometheus/promcfg.go`, `generatePodMonitorConfig`).
 //!
-//! A field that is not translated here is an error, as for the kubelet.
+//! An unsupported field is an error.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -44,7 +44,7 @@ struct Relabeling {
     regex: Option<String>,
 }
 
-/// Returns the scrape configs of every `PodMonitor` among the objects; `server` tells of the Pods.
+/// Returns the scrape configs of every `PodMonitor` among the objects. `server` serves the Pod discovery.
 pub fn jobs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
     let mut jobs = Vec::new();
     for object in objects.iter().filter(|object| object["kind"] == "PodMonitor") {
@@ -89,7 +89,7 @@ fn relabelings(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<Value
     all
 }
 
-/// The same words, in the spelling of Prometheus.
+/// Converts a relabeling to Prometheus's snake-case field names.
 fn own(relabeling: &Relabeling) -> Value {
     let mut config = serde_json::Map::new();
     let Relabeling { source_labels, target_label, action, regex } = relabeling;

@@ -1,4 +1,4 @@
-//! A web server for Prometheus: a page for each path, made when it is asked for.
+//! A minimal HTTP server for Prometheus, which generates each response on request.
 
 use std::io::{BufRead, BufReader, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};
@@ -8,15 +8,14 @@ use std::thread;
 
 use anyhow::{Context, Result};
 
-/// The thread that answers; it ends with this value.
+/// The server thread. Dropping this stops it.
 pub struct Server {
-    /// Where it listens.
     pub address: SocketAddr,
     ended: Arc<AtomicBool>,
 }
 
 impl Server {
-    /// Begins to answer; `page` returns the type of a page and its text.
+    /// Starts the server. `page` returns the content type and body for a path.
     pub fn start(page: impl Fn(&str) -> Result<(&'static str, String)> + Send + 'static) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").context("no port for a web server")?;
         let address = listener.local_addr()?;
@@ -27,7 +26,7 @@ impl Server {
                 if flag.load(Ordering::Relaxed) {
                     return;
                 }
-                // Who gets no answer asks again, and Prometheus tells of it.
+                // Prometheus reports a failed request and retries it.
                 let _ = answer(stream, &page);
             }
         });

@@ -1,17 +1,17 @@
-//! What is asserted, by name.
+//! Named assertions.
 //!
-//! A mutant must fail at the one assertion that is meant for it. So a failure carries the assertion as a value, however
-//! much context is put around it on the way up.
+//! Each mutant must fail at one specific assertion. An error therefore carries its assertion as a value, which survives
+//! any added context.
 
 use std::fmt;
 
 use anyhow::{Context, Error, Result};
 use serde::Serialize;
 
-/// Writes the enum, its names and the list of all, so that none of them can be forgotten.
+/// Generates the enum, its names and the list of all variants from one definition.
 macro_rules! assertions {
     ($($(#[doc = $text:literal])* $variant:ident = $name:literal,)*) => {
-        /// Something that must hold.
+        /// A property that a scenario checks.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         pub enum Assertion {
             $($(#[doc = $text])* #[serde(rename = $name)] $variant,)*
@@ -21,7 +21,7 @@ macro_rules! assertions {
             /// Every assertion.
             pub const ALL: &[Self] = &[$(Self::$variant,)*];
 
-            /// Returns its name.
+            /// Returns the name that reports and docs use.
             pub fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
             }
@@ -34,85 +34,85 @@ assertions! {
     Boot = "boot",
     /// Every Pod becomes ready in time.
     Ready = "ready",
-    /// Each group has one leader, and all of its members are registered.
+    /// Each broker group has one master, and all of its brokers are registered.
     OneLeader = "one-leader",
-    /// Every Pod is created and gets a node without waiting for another one.
+    /// Every Pod is created and scheduled without waiting for another Pod.
     Started = "started",
-    /// Each Service leads to the Pod whose name it bears.
+    /// Each per-Pod Service selects only the Pod of the same name.
     Services = "services",
-    /// Every name server tells of every broker.
+    /// Every broker is registered with every name server.
     NameServers = "name-servers",
-    /// A topic that the leader is told of is known to every member.
+    /// A topic that is created on the master is replicated to every broker of its group.
     TopicSynced = "topic-synced",
-    /// A client in the cluster sends.
+    /// An in-cluster client can produce messages.
     InsideSends = "inside-sends",
     /// Every acknowledged message can be read.
     NothingLost = "nothing-lost",
-    /// No place in a queue is acknowledged for two messages, and each message stands where it was acknowledged.
+    /// No queue offset is acknowledged for two messages, and each message is stored at its acknowledged offset.
     PositionsOnce = "positions-once",
-    /// A group of consumers that rests goes on where it was.
+    /// An idle consumer group keeps its consumer offset.
     PositionsKept = "positions-kept",
-    /// Nobody waits longer for an acknowledgement than promised.
+    /// No interval without acknowledgements exceeds its limit.
     Gap = "gap",
-    /// Between faults, messages are acknowledged at a rate that has not collapsed.
+    /// Between faults, throughput stays above a minimum.
     Rate = "rate",
-    /// SIGTERM ends the process by itself within its grace period, and no `abort` file is left.
+    /// After SIGTERM, the process exits within its grace period and leaves no `abort` file.
     CleanStop = "clean-stop",
-    /// The smoke test's Job ends as it must.
+    /// The smoke test Job has the expected result.
     SmokeTest = "smoke-test",
-    /// Who has no account with a fitting rule is refused.
+    /// Clients are rejected unless their ACL user has a matching rule.
     Accounts = "accounts",
-    /// Who comes without TLS, or trusts another authority, gets nothing; a renewed certificate is shown without a restart.
+    /// Clients without TLS or with the wrong CA cannot connect. A renewed certificate is served without a restart.
     Tls = "tls",
-    /// A Pod takes the connections that its NetworkPolicy lets in, and no other.
+    /// A Pod accepts only the connections that its NetworkPolicy allows.
     NetworkPolicy = "network-policy",
-    /// A client outside the cluster sends.
+    /// An external client can produce messages.
     OutsideSends = "outside-sends",
-    /// RocketMQ reads every key as it is written.
+    /// RocketMQ applies every config key as written.
     ConfigKeys = "config-keys",
-    /// Every name resolves to the Pod that it stands for.
+    /// Every name resolves to the correct Pod.
     DnsName = "dns-name",
-    /// A Pod runs where it must, or nowhere, with the scheduler's own reason.
+    /// A Pod runs on the expected node, or stays Pending with the expected scheduler message.
     Placement = "placement",
-    /// A drain takes one member of a group at a time.
+    /// The PodDisruptionBudget lets a drain evict only one broker of a group at a time.
     Budget = "budget",
     /// A changed config file restarts the Pods that mount it.
     Rollout = "rollout",
-    /// What nobody asked to change leaves with the bytes with which it came.
+    /// Text and Pods that a change does not target remain unchanged.
     Unchanged = "unchanged",
-    /// Everything that the kubelet is told is something that it can do.
+    /// The simulated kubelet supports everything in the manifests.
     Kubelet = "kubelet",
-    /// The API server takes the manifests, without a warning.
+    /// The API server accepts the manifests without a warning.
     ApiServer = "api-server",
-    /// Helm does with the chart what it must, or refuses and changes nothing.
+    /// A Helm command has the expected effect, or fails and changes nothing.
     Helm = "helm",
-    /// A command does what the text beside it promises.
+    /// A documented command does what its documentation says.
     Commands = "commands",
-    /// The process runs as the user that it must not be more than.
+    /// The process runs as the expected user, without additional privileges.
     User = "user",
-    /// What must outlive a Pod is in its claim.
+    /// Data that must outlive a Pod is stored on its PVC.
     Persistence = "persistence",
     /// A broker that no longer responds is restarted, with the reason in its termination message.
     Restart = "restart",
     /// The coordinator stays within its memory and CPU budget, and no container keeps zombie processes.
     Footprint = "footprint",
-    /// What is known to be broken upstream is still broken.
+    /// A known upstream bug still reproduces.
     KnownDefect = "known-defect",
-    /// Without a majority a group refuses, and takes up again with one.
+    /// A broker group rejects writes without a quorum, and accepts them again with one.
     Quorum = "quorum",
-    /// A live scrape has every series that an alert or a panel asks for, and every panel has data.
+    /// A live scrape has every series that an alert or a panel queries, and every panel has data.
     Series = "series",
-    /// Prometheus takes the rules, and fires each of them on its fault and on nothing else.
+    /// Prometheus accepts the rules, and each alert fires only for its own fault.
     Alerts = "alerts",
 }
 
 impl Assertion {
-    /// Fails at this assertion unless it holds.
+    /// Fails with this assertion unless `holds` is true.
     pub fn check(self, holds: bool, detail: impl FnOnce() -> String) -> Result<()> {
         if holds { Ok(()) } else { Err(Failed { assertion: self, detail: detail() }.into()) }
     }
 
-    /// Makes any error a failure of this assertion; one that has a name keeps it.
+    /// Attributes an error to this assertion, unless it already carries one.
     pub fn holds_if<T>(self, result: Result<T>) -> Result<T> {
         result.map_err(|error| match Failed::of(&error) {
             Some(_) => error,
@@ -143,17 +143,16 @@ pub fn all(checks: impl IntoIterator<Item = Result<()>>) -> Result<()> {
     combined.map_or(Ok(()), Err)
 }
 
-/// An assertion that did not hold.
+/// The error of a failed assertion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failed {
-    /// Which.
     pub assertion: Assertion,
-    /// What was found instead.
+    /// What was observed instead.
     pub detail: String,
 }
 
 impl Failed {
-    /// Returns the assertion that an error comes from, under whatever context.
+    /// Returns the assertion that an error carries, under any added context.
     pub fn of(error: &Error) -> Option<Assertion> {
         error.downcast_ref::<Self>().map(|failed| failed.assertion)
     }

@@ -1,4 +1,4 @@
-//! What a scenario measures.
+//! The measurements of a scenario.
 
 use std::collections::BTreeMap;
 
@@ -6,60 +6,60 @@ use serde::Serialize;
 
 use crate::rocketmq::ledger::account::Account;
 
-/// A time, in seconds.
+/// A duration in seconds.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd, Serialize)]
 pub struct Seconds(pub f64);
 
-/// Everything that was measured; what is not there was not measured.
+/// The measurements of one scenario. A missing value was not measured.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Measured {
-    /// From the start of the first process until the last one has opened its port.
+    /// The time from applying the manifests until all Pods are ready and their Services have endpoints.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub boot: Option<Seconds>,
-    /// From the start of the first process until every member and one leader were registered.
+    /// The time from applying the manifests until all brokers and one master are registered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub one_leader: Option<Seconds>,
-    /// Acknowledged messages in a second.
+    /// Acknowledged messages per second.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rate: Option<f64>,
-    /// Messages that were acknowledged.
+    /// The number of acknowledged messages.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub acknowledged: Option<usize>,
-    /// Different messages that were read.
+    /// The number of distinct messages that were read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub read: Option<usize>,
-    /// Acknowledged messages that cannot be read.
+    /// The number of acknowledged messages that cannot be read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost: Option<usize>,
-    /// Positions that were acknowledged for more than one message.
+    /// The number of queue offsets that were acknowledged for more than one message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub positions_twice: Option<usize>,
-    /// Messages that were read more than once: at least once is what RocketMQ promises.
+    /// The number of messages that were read more than once. RocketMQ guarantees at-least-once delivery.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub read_again: Option<usize>,
-    /// Messages that the running consumer was given again.
+    /// The number of redeliveries to the running consumer.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub given_again: Option<u64>,
     /// The longest time between two acknowledged messages.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub longest_gap: Option<Seconds>,
-    /// What was done to the cluster, and what the client met.
+    /// The injected faults and their effect on the producer.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub faults: Vec<FaultMeasured>,
     /// The processes that were stopped.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stops: Vec<Stop>,
-    /// The most memory that each container had, in MiB.
+    /// The peak RSS of each container in MiB.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub memory: BTreeMap<String, u64>,
-    /// Anything else that a reader should know.
+    /// Free-form notes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
 }
 
 impl Measured {
-    /// Notes what an account found.
+    /// Records the result of a message reconciliation.
     pub fn note_account(&mut self, account: &Account) {
         self.acknowledged = Some(account.acknowledged);
         self.read = Some(account.read);
@@ -74,36 +74,35 @@ impl Measured {
         }
     }
 
-    /// Notes the memory of a container, unless it had more before.
+    /// Records a container's memory use, and keeps the maximum.
     pub fn note_memory(&mut self, container: &str, mebibytes: u64) {
         let most = self.memory.entry(container.to_owned()).or_default();
         *most = (*most).max(mebibytes);
     }
 }
 
-/// One fault.
+/// The effect of one injected fault.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FaultMeasured {
-    /// What was done.
+    /// The description of the fault.
     pub name: String,
-    /// The longest time without an acknowledgement that belongs to it.
+    /// The longest interval without an acknowledgement that is attributed to the fault.
     pub gap: Seconds,
 }
 
-/// One process that was stopped.
+/// The termination of one container.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Stop {
     /// The Pod and its container.
     pub container: String,
-    /// The signal.
     pub signal: String,
     /// 143 after SIGTERM, 137 after SIGKILL.
     pub exit_code: i32,
-    /// From the signal to the end.
+    /// The time from the signal to the exit.
     pub took: Seconds,
-    /// Whether a broker's store says that it was not closed.
+    /// Whether the broker left an `abort` file, which marks an unclean shutdown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub has_abort_file: Option<bool>,
 }

@@ -1,6 +1,6 @@
-//! What the scenarios came to: for people as a table, for machines as JSON.
+//! The results of a run, as a text table and as JSON.
 //!
-//! **Invariant:** what was not measured is not there: no number stands for "unknown", and no zero either.
+//! **Invariant:** a value that was not measured is omitted. No number, including zero, means "unknown".
 
 pub mod assertion;
 pub mod measured;
@@ -15,23 +15,23 @@ use serde::Serialize;
 use assertion::{Assertion, Failed};
 use measured::{Measured, Seconds};
 
-/// How a scenario ended.
+/// The outcome of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case", tag = "outcome")]
 pub enum Outcome {
-    /// Everything held.
+    /// All assertions held.
     Passed,
-    /// Something did not hold, or the scenario could not be carried out.
+    /// An assertion failed, or the scenario could not run.
     Failed {
-        /// What did not hold; nothing, when the failure is of the harness itself.
+        /// The failed assertion, or `None` if the harness itself failed.
         assertion: Option<Assertion>,
-        /// The whole story.
+        /// The error with its full context.
         detail: String,
     },
 }
 
 impl Outcome {
-    /// Tells how a scenario ended by what it returned.
+    /// Converts a scenario's result.
     pub fn of(result: &Result<()>) -> Self {
         match result {
             Ok(()) => Self::Passed,
@@ -40,23 +40,21 @@ impl Outcome {
     }
 }
 
-/// One scenario.
+/// The result of one scenario.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Scenario {
-    /// Its name.
     pub name: String,
-    /// How it ended.
     #[serde(flatten)]
     pub outcome: Outcome,
-    /// How long it took.
+    /// The scenario's duration.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub took: Option<Seconds>,
-    /// What was measured, up to where it ended.
+    /// The measurements up to the scenario's end or failure.
     pub measured: Measured,
 }
 
-/// All scenarios of a run.
+/// The results of all scenarios of a run.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Report {
     /// In the order in which they ran.
@@ -64,7 +62,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// Runs a scenario, which notes what it measures as it goes, and keeps what came out; returns whether it passed.
+    /// Runs a scenario and records its outcome and measurements. Returns whether it passed.
     pub fn run(&mut self, name: &str, scenario: impl FnOnce(&mut Measured) -> Result<()>) -> bool {
         let begin = Instant::now();
         let mut measured = Measured::default();
@@ -79,12 +77,12 @@ impl Report {
         is_passed
     }
 
-    /// Returns true when nothing failed.
+    /// Returns true if no scenario failed.
     pub fn is_sound(&self) -> bool {
         !self.scenarios.iter().any(|scenario| matches!(scenario.outcome, Outcome::Failed { .. }))
     }
 
-    /// Writes everything as JSON.
+    /// Writes the report as JSON.
     pub fn write(&self, file: &Path) -> Result<()> {
         let text = serde_json::to_string_pretty(self)? + "\n";
         std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))

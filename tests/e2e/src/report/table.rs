@@ -1,4 +1,4 @@
-//! The report for people.
+//! Formats the report as text.
 
 use std::fmt::{Display, Write};
 
@@ -8,10 +8,10 @@ use super::{Outcome, Report, Scenario};
 const HEAD: [&str; 11] =
     ["scenario", "outcome", "boot", "leader", "msg/s", "acked", "read", "lost", "twice", "gap", "took"];
 
-/// Columns from here on hold numbers.
+/// The index of the first numeric column.
 const FIRST_NUMBER: usize = 2;
 
-/// Returns a table with a row for each scenario, and then what does not fit into a row.
+/// Returns a table with one row per scenario, followed by each scenario's details.
 pub(super) fn text(report: &Report) -> String {
     let mut rows = vec![HEAD.map(str::to_owned)];
     rows.extend(report.scenarios.iter().map(row));
@@ -71,7 +71,7 @@ fn aligned(rows: &[[String; 11]]) -> String {
     rows.iter().map(line).collect()
 }
 
-/// Returns the lines below the table; nothing, where the row says all.
+/// Returns a scenario's details, or an empty string if it has none.
 fn details(scenario: &Scenario) -> String {
     let mut text = String::new();
     match &scenario.outcome {
@@ -103,6 +103,6 @@ fn details(scenario: &Scenario) -> String {
 
 fn line(text: &mut String, what: &str, story: &str) {
     let story = story.trim_end().replace('\n', "\n             ");
-    // Writing to a text cannot fail.
+    // Writing to a `String` cannot fail.
     let _ = writeln!(text, "  {what:<8}   {story}");
 }

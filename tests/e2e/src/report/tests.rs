@@ -1,4 +1,4 @@
-//! Reports that are written by hand.
+//! Tests of assertions and report formatting.
 
 use anyhow::bail;
 

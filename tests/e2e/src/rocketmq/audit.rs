@@ -1,4 +1,4 @@
-//! Drain and account together: a message counts as lost only when it stays away.
+//! Reads a topic back and reconciles it. A message counts as lost only if it stays missing after retries.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -13,21 +13,20 @@ use super::ledger::account::Account;
 use super::ledger::{self, Acknowledged};
 use crate::patience::Patience;
 
-/// How long a drain bears a broker that fails, at most.
+/// The longest time for which one drain retries a failing broker.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// What came out.
+/// The result of an audit.
 pub struct Audit {
-    /// The comparison.
     pub account: Account,
-    /// How many messages had another body than the one that was sent.
+    /// The number of messages whose body differs from the one that was sent.
     pub damaged: u64,
 }
 
-/// Drains a topic and compares it with the journals of everybody who sent to it.
+/// Drains a topic and compares it with the journals of all its producers.
 ///
-/// A broker that became the leader a moment ago may still build its queues from the log, and a name server that has just
-/// started knows no topic. So as long as something is missing, the topic is drained again, up to `patience`.
+/// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the drain
+/// is repeated while messages are missing, until `timeout`.
 pub fn audit(reader: &Driver, topic: &str, journals: &[PathBuf], patience: Duration) -> Result<Audit> {
     let acknowledged: Vec<Vec<Acknowledged>> =
         journals.iter().map(|journal| ledger::acknowledged(journal)).collect::<Result<_>>()?;

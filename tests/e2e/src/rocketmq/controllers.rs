@@ -1,4 +1,4 @@
-//! What controllers know of a broker group, and telling them who is to lead it. Only the leading controller answers.
+//! Queries RocketMQ controllers and requests elections. Only the leader controller responds.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -11,26 +11,26 @@ use super::remoting::{Code, Request};
 
 const PATIENCE: Duration = Duration::from_secs(3);
 
-/// A group, as the leading controller sees it.
+/// The replica state of a broker group, according to the leader controller.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Copies {
-    /// How many masters it has had.
+    /// The master epoch, which increases with each election.
     pub master_epoch: u64,
-    /// Those that may be elected, with the master.
+    /// The SyncStateSet: the master and the replicas that can be elected.
     pub in_sync_replicas: Vec<Replica>,
     not_in_sync_replicas: Vec<Replica>,
 }
 
 impl Copies {
-    /// Returns the address of each member by the number that it was once given.
+    /// Returns the address of each replica by its controller-assigned broker ID.
     pub fn members(&self) -> BTreeMap<u64, String> {
         let all = self.in_sync_replicas.iter().chain(&self.not_in_sync_replicas);
         all.map(|replica| (replica.broker_id, replica.broker_address.clone())).collect()
     }
 }
 
-/// A member of a group.
+/// A broker of the group.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Replica {
@@ -38,7 +38,8 @@ pub struct Replica {
     broker_address: String,
 }
 
-/// Asks a controller for a group, of which it may know nothing; one that does not lead refuses.
+/// Queries a controller for a group. The result is empty for an unknown group. Fails if the controller is not the
+/// leader.
 pub fn copies(controller: SocketAddr, group: &str) -> Result<Copies> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]
@@ -50,7 +51,7 @@ pub fn copies(controller: SocketAddr, group: &str) -> Result<Copies> {
     Ok(body.replicas_info_table.remove(group).unwrap_or_default())
 }
 
-/// Has the broker that is advertised at an address elected; it must have every acknowledged message.
+/// Elects the broker that advertises `address` as master. It must be in the SyncStateSet.
 pub fn elect(controller: SocketAddr, cluster: &str, group: &str, address: &str) -> Result<()> {
     let known = copies(controller, group)?;
     let replica = known.in_sync_replicas.iter().find(|replica| replica.broker_address == address);

@@ -1,18 +1,18 @@
-//! RocketMQ's answers, made into JSON.
+//! Parses RocketMQ's non-standard JSON.
 //!
-//! Its writer leaves the quotes of a key away when the key is a number: `{"brokerAddrs":{0:"host:10911"}}`.
+//! Its serializer does not quote numeric keys: `{"brokerAddrs":{0:"host:10911"}}`.
 
 use anyhow::{Context, Result};
 use serde::de::DeserializeOwned;
 
-/// Reads a text in which keys may be bare numbers.
+/// Parses JSON in which keys may be unquoted numbers.
 pub fn read<T: DeserializeOwned>(text: &[u8]) -> Result<T> {
     let text = std::str::from_utf8(text).context("an answer is not UTF-8")?;
     let quoted = quote_keys(text);
     serde_json::from_str(&quoted).with_context(|| format!("cannot read the answer {text}"))
 }
 
-/// Puts quotes around each bare number that a colon follows.
+/// Quotes each number that is followed by a colon.
 fn quote_keys(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     let mut rest = text;
@@ -34,7 +34,7 @@ fn quote_keys(text: &str) -> String {
     out
 }
 
-/// Returns the length of a quoted text with its quotes; to the end, where the closing one is missing.
+/// Returns the length of a string literal with its quotes, or of the whole text if the literal is unterminated.
 fn string_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (at, character) in text.char_indices().skip(1) {

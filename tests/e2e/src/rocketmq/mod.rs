@@ -1,18 +1,20 @@
-//! RocketMQ from the outside: the state of a cluster, a client that sends and reads, and the account of both.
+//! Clients that observe and exercise a RocketMQ cluster.
 //!
 //! ```text
-//! remoting    one question to a name server or a broker, over TCP
-//!   loose_json  what they answer, which is nearly JSON
-//! cluster     groups, members and leaders as the name servers tell, and waiting for them
-//!   topics      topics and consumer groups that every member knows
-//! controllers who leads a group, as RocketMQ 5 decides it
-//! driver      the Java client, alive as long as a scenario
-//! ledger      acknowledged against read: what is lost, what was given twice, how long nothing was acknowledged
-//!   audit       both together: a drain, until nothing is missing or the patience ends
+//! remoting      sends one request to a name server, broker or controller
+//!   loose_json  parses the non-standard JSON of the responses
+//! cluster       queries the name servers for broker groups and masters, and waits for changes
+//!   topics      creates topics and consumer groups, and waits for their replication
+//! controllers   queries the SyncStateSet and requests elections (RocketMQ 5)
+//! driver        controls the Java test client, which runs for a whole scenario
+//! ledger        compares acknowledged with readable messages, and measures gaps in sending
+//!   audit       drains a topic and compares, until nothing is missing or the timeout expires
 //! ```
 //!
-//! **Invariant:** nothing here knows of Kubernetes, of Pods or of network namespaces. Whoever calls stands where the
-//! addresses can be reached, and resolves host names for it.
+//! In these tests, "leader" means the master of a broker group in any mode, and "member" means any of its brokers.
+//!
+//! **Invariant:** this module does not depend on Kubernetes, Pods or network namespaces. The caller must be able to
+//! reach the addresses, and must resolve host names.
 
 pub mod audit;
 pub mod cluster;

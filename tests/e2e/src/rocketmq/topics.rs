@@ -1,11 +1,11 @@
-//! Topics and consumer groups that every member of a broker group knows before anything depends on them.
+//! Creates topics and consumer groups, and waits until they are replicated to every broker of a group.
 //!
-//! A follower copies both from its leader every ten seconds. A leader that is killed before that takes what is new
-//! with it: its successor has never heard of the topic, and the messages in it cannot be reached.
+//! A replica syncs both from its master every ten seconds. If the master is killed before that, its successor does not
+//! have the new topic, and the topic's messages are unreachable.
 //!
-//! **Invariant:** only the leader is written to. A follower that was written to counts a version of its own, which the
-//! next copy replaces: it may know the topic now and not in a second. A follower whose table has the version of the
-//! leader's has copied it, and later copies only bring later versions.
+//! **Invariant:** only the master is written to. A write to a replica creates a local data version, which the next sync
+//! overwrites, so the topic could disappear again. A replica with the master's data version has synced, and later syncs
+//! only bring newer versions.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -20,10 +20,10 @@ use super::remoting::{Code, Request};
 
 const PAUSE: Duration = Duration::from_millis(250);
 
-/// Reading and writing.
+/// Read and write permission.
 const PERMISSION: u32 = 6;
 
-/// Something that a leader is told, and its followers copy.
+/// A topic, consumer group or consumer offset that is written to the master and synced by its replicas.
 #[derive(Clone, Debug)]
 pub struct New {
     name: String,
@@ -32,7 +32,7 @@ pub struct New {
 }
 
 impl New {
-    /// A topic with this many queues on each broker group that it is created on.
+    /// A topic with this many queues per broker group.
     pub fn topic(name: &str, queues: u32) -> Self {
         let request = Request::new(Code::UpdateTopic)
             .with("topic", name)
@@ -46,7 +46,7 @@ impl New {
         Self { name: name.to_owned(), request, list: Code::AllTopics }
     }
 
-    /// A group of consumers.
+    /// A consumer group.
     pub fn consumers(name: &str) -> Self {
         let config = json!({
             "groupName": name,
@@ -63,7 +63,7 @@ impl New {
         Self { name: name.to_owned(), request, list: Code::AllConsumerGroups }
     }
 
-    /// The position of a consumer group in the first queue of a topic; both must be there.
+    /// A consumer offset in the first queue of a topic. The topic and the consumer group must exist.
     pub fn position(topic: &str, consumers: &str) -> Self {
         let request = Request::new(Code::UpdatePosition)
             .with("topic", topic)
@@ -73,26 +73,26 @@ impl New {
         Self { name: format!("{topic}@{consumers}"), request, list: Code::AllPositions }
     }
 
-    /// Sends it to one broker, without waiting for replication.
+    /// Sends the request to one broker, without waiting for replication.
     pub fn send(&self, cluster: &Cluster, broker: &str) -> Result<()> {
         cluster.ask(broker, &self.request).map(drop)
     }
 
-    /// Returns true when the leader of a group knows it.
+    /// Returns true if the master of a group has this entry.
     pub fn is_there(&self, cluster: &Cluster, group: &str) -> Result<bool> {
         let (_, leader) = led(cluster, group)?;
         Ok(self.table(cluster, &leader)?.names.contains_key(&self.name))
     }
 }
 
-/// Creates all of these on a broker group, and waits until each registered member knows them, and each name server
-/// those that are topics.
+/// Creates the entries on a broker group. Waits until every registered broker has them, and every name server has the
+/// topic routes.
 ///
-/// Wait for the members first: who is not registered cannot be asked.
+/// Wait for the brokers to register first: unregistered brokers are not checked.
 pub fn create(cluster: &Cluster, group: &str, new: &[New], timeout: Duration) -> Result<()> {
     let begin = Instant::now();
     loop {
-        // All are told before any is waited for: one copy brings all of them.
+        // Write all entries before waiting, so that one sync replicates all of them.
         let known: Vec<Result<()>> = new.iter().map(|new| new.is_known(cluster, group)).collect();
         let Err(error) = known.into_iter().collect::<Result<()>>() else { return Ok(()) };
         if begin.elapsed() > timeout {
@@ -104,7 +104,7 @@ pub fn create(cluster: &Cluster, group: &str, new: &[New], timeout: Duration) ->
     }
 }
 
-/// Returns how many queues a topic has on each member of a group.
+/// Returns a topic's number of write queues on each broker of a group.
 pub fn queues(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
     let (members, _) = led(cluster, group)?;
     let of_member = |address: &String| {
@@ -115,8 +115,9 @@ pub fn queues(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
 }
 
 impl New {
-    /// Succeeds when each member has copied a table of the leader's that has the name in it; tells the leader if it
-    /// does not know the name, which it does not after a change of leaders either.
+    /// Succeeds if every broker has synced a version of the master's table that contains the entry.
+    ///
+    /// Writes the entry to the master if it is missing there, which can also happen after a failover.
     fn is_known(&self, cluster: &Cluster, group: &str) -> Result<()> {
         let (members, leader) = led(cluster, group)?;
         let mut table = self.table(cluster, &leader)?;
@@ -126,7 +127,7 @@ impl New {
         }
         for address in members.members.values() {
             let copy = self.table(cluster, address)?;
-            // Positions have a new version with every message that is read.
+            // The version of the offset table changes with every consumed message.
             let is_latest = self.list == Code::AllPositions || copy.version == table.version;
             let is_copied = copy.names.contains_key(&self.name) && is_latest;
             ensure!(is_copied, "{address} has version {} of the leader's {}", copy.version, table.version);
@@ -147,7 +148,7 @@ impl New {
     }
 }
 
-/// Returns a group as the first name server tells of it, and the address of its leader.
+/// Returns a group and its master's address, according to the first name server.
 fn led(cluster: &Cluster, group: &str) -> Result<(Group, String)> {
     let server = *cluster.name_servers().first().context("there is no name server")?;
     let members = Cluster::view(server)?.group(group);
@@ -155,10 +156,10 @@ fn led(cluster: &Cluster, group: &str) -> Result<(Group, String)> {
     Ok((members, leader))
 }
 
-/// Everything of one kind that a broker knows.
+/// A broker's table of topics, consumer groups or consumer offsets.
 #[derive(Debug, Deserialize)]
 struct Table {
-    /// RocketMQ 4.9 has none for positions.
+    /// RocketMQ 4.9 has no data version for consumer offsets.
     #[serde(rename = "dataVersion", default)]
     version: Value,
     #[serde(rename = "topicConfigTable", alias = "subscriptionGroupTable", alias = "offsetTable")]

@@ -1,4 +1,4 @@
-//! Accounts and TLS: who has no account, or the wrong password, or no rule, gets nothing, and neither does who may be fooled.
+//! ACL and TLS: clients fail without an ACL user, with a wrong password, without a matching rule, or with the wrong CA.
 
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
@@ -23,8 +23,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "accounts",
-    about: "over TLS: the right account sends and receives; a wrong password, a topic without a rule, nobody at all and \
-            plain text are refused; a certificate is renewed",
+    about: "ACL over TLS: a valid user produces and consumes; a wrong password, a topic without a rule, anonymous \
+            access and plaintext are rejected; a certificate is renewed",
     extent: Extent::All,
     tools: &[FIVE, Tool::Clients],
     run: |stage, measured| {
@@ -35,7 +35,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const CHANGED: Scenario = Scenario {
     name: "accounts-changed",
-    about: "the same after what docs/accounts.md says was done, and on a master whose store was empty",
+    about: "`accounts`, then on a master whose store was emptied, and after the ACL changes of docs/accounts.md",
     extent: Extent::All,
     run: |stage, measured| {
         let (release, authority) = sign_in(stage, measured)?;
@@ -47,7 +47,7 @@ pub const CHANGED: Scenario = Scenario {
     ..SCENARIO
 };
 
-/// The topic that has a rule, as it stands in examples/accounts.yaml.
+/// The topic that has an ACL rule in examples/accounts.yaml.
 pub(super) const TOPIC: &str = "orders";
 pub(super) const CERTIFICATE: &str = "rocketmq-tls";
 const KNOWN: Duration = Duration::from_mins(1);
@@ -72,7 +72,7 @@ pub(super) fn install(stage: &mut Stage, arguments: &[&str], measured: &mut Meas
     Ok((release, authority))
 }
 
-/// Has clients come in as they should, and turns away those who should not.
+/// Installs the example, and checks that valid clients succeed and invalid ones are rejected.
 pub(super) fn sign_in(stage: &mut Stage, measured: &mut Measured) -> Result<(Release, Authority)> {
     let (release, authority) = install(stage, &["-f", "examples/accounts.yaml"], measured)?;
     let certificate = certificate(&release)?;
@@ -94,7 +94,7 @@ pub(super) fn sign_in(stage: &mut Stage, measured: &mut Measured) -> Result<(Rel
     Ok((release, authority))
 }
 
-/// Waits until every broker has written the same positions in the topic to its disk.
+/// Waits until every broker has persisted the same consumer offsets for the topic.
 fn positions_are_copied(release: &Release) -> Result<()> {
     wait_for("the same positions on every broker", KNOWN, || {
         let tables = release.pods("broker").into_iter().map(|pod| positions(&pod.view()));
@@ -104,7 +104,7 @@ fn positions_are_copied(release: &Release) -> Result<()> {
     })
 }
 
-/// Returns where consumers stand in the topic, by what a broker has written.
+/// Returns the consumer offsets for the topic from a broker's store.
 fn positions(broker: &View) -> Result<Map<String, Value>> {
     let store = broker.volumes.get("store").context("a broker without a store")?;
     let file = std::fs::read(store.join("config/consumerOffset.json")).unwrap_or_default();
@@ -114,7 +114,7 @@ fn positions(broker: &View) -> Result<Map<String, Value>> {
     Ok(positions)
 }
 
-/// Returns what cert-manager would be given.
+/// Returns the `Certificate` that `rmq` renders for cert-manager.
 pub(super) fn certificate(release: &Release) -> Result<Value> {
     let objects = release.render(&["--set", "tls.enabled=true,tls.issuer=company"])?;
     objects.into_iter().find(|object| object["kind"] == "Certificate").context("no Certificate")
@@ -137,7 +137,7 @@ fn arrive(release: &Release, authority: &Authority, run: &'static str, secret_ke
     Assertion::InsideSends.holds_if(arrived.map(drop))
 }
 
-/// What the harness itself asks, it asks without an account.
+/// Checks that the master rejects the harness's own unauthenticated request.
 fn nobody_is_let_in(release: &Release) -> Result<()> {
     let (leader, _) = faults::leader(release, GROUP)?;
     match release.cluster(|cluster| cluster.runtime(&leader)) {
@@ -146,7 +146,7 @@ fn nobody_is_let_in(release: &Release) -> Result<()> {
     }
 }
 
-/// Name servers and controllers know no accounts, and copies need none: there NetworkPolicies keep strangers out.
+/// Checks that NetworkPolicies expose only client ports. Name servers, controllers and replication have no ACL.
 fn strangers_reach_clients_ports(release: &Release) -> Result<()> {
     let stranger = release.world.network.add_pod("stranger")?;
     for (component, port, is_open) in
@@ -160,10 +160,10 @@ fn strangers_reach_clients_ports(release: &Release) -> Result<()> {
     Ok(())
 }
 
-/// The ports of those that clients talk to.
+/// The components and ports to which clients connect.
 const SERVERS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
-/// Puts another certificate where the kubelet would.
+/// Writes a new certificate into the Secret volumes, as the kubelet would.
 pub(super) fn deliver(release: &Release, data: &Value) -> Result<()> {
     for pod in ["broker", "namesrv", "proxy"].iter().flat_map(|component| release.pods(component)) {
         let folder = pod.view().volumes.get("certificate").cloned().context("a server without a certificate")?;
@@ -174,7 +174,7 @@ pub(super) fn deliver(release: &Release, data: &Value) -> Result<()> {
     Ok(())
 }
 
-/// Does so, and waits until everybody shows it.
+/// Checks that plaintext is rejected, installs a new certificate, and waits until every server presents it.
 fn renewed(release: &Release, data: &Value) -> Result<()> {
     let client = release.world.network.add_pod("renewal")?;
     let addresses = SERVERS.map(|(component, port)| {
@@ -197,7 +197,7 @@ fn renewed(release: &Release, data: &Value) -> Result<()> {
     Ok(())
 }
 
-/// Runs a command in the Pod that is there for `mqadmin`, until it succeeds.
+/// Runs a command in the toolbox Pod, and retries until it reports success.
 fn toolbox(release: &Release, command: &str) -> Result<String> {
     wait_for("toolbox in which mqadmin works", KNOWN, || {
         let inside = release.pods("toolbox").first().and_then(|pod| pod.view().inside);
@@ -208,7 +208,7 @@ fn toolbox(release: &Release, command: &str) -> Result<String> {
     })
 }
 
-/// Accounts are not copied between brokers: one with a new volume makes them itself.
+/// ACL users are not replicated, so a broker with an empty store must create them itself.
 fn emptied(release: &Release, authority: &Authority) -> Result<()> {
     let pod = faults::kill_leader(release, GROUP)?;
     let store = pod.view().volumes.get("store").cloned().context("a broker without a store")?;
@@ -216,14 +216,14 @@ fn emptied(release: &Release, authority: &Authority) -> Result<()> {
     say(&format!("the store of {} is empty", pod.name));
     pod.release();
     faults::whole(release, GROUP, 3)?;
-    // Topics come another way than messages, every ten seconds; who is elected before has none.
+    // Topics are synced separately from messages, every ten seconds. A broker that is elected earlier has none.
     std::thread::sleep(Duration::from_secs(25));
     let mut others = Vec::new();
     while faults::leader(release, GROUP)?.1.name != pod.name {
         ensure!(others.len() < 2, "{} is not elected", pod.name);
         others.push(faults::kill_leader(release, GROUP)?);
         if others.len() == 1 {
-            // Only who has every message can be elected.
+            // Only an in-sync replica can be elected.
             faults::whole(release, GROUP, 2)?;
         }
     }
@@ -234,7 +234,7 @@ fn emptied(release: &Release, authority: &Authority) -> Result<()> {
     arrive(release, authority, "orders-second", "0rders")
 }
 
-/// Does what the page says of rules and passwords, word by word.
+/// Runs the commands from docs/accounts.md that change rules and passwords.
 fn changed(release: &Release, authority: &Authority) -> Result<()> {
     let page = std::fs::read_to_string(release.world.tools.project.join("docs/accounts.md"))?;
     let (_, block) =

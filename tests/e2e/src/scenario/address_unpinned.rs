@@ -1,4 +1,4 @@
-//! A broker that is advertised at the address of a node on which it does not run: what RMQ501 warns of.
+//! Reproduces RMQ501: a broker advertises the address of a node on which it does not run.
 
 use std::time::Duration;
 
@@ -17,7 +17,8 @@ use crate::world::NODES;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "address-unpinned",
-    about: "a healthy leader whose advertised node is lost: outside nothing arrives, inside everything (RMQ501)",
+    about: "the node that a healthy master advertises fails: external clients cannot send, in-cluster clients can \
+            (RMQ501)",
     extent: Extent::All,
     tools: &[],
     run,
@@ -44,7 +45,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Opens the nodes one by one, so that member i comes to another node than the one at whose address it is advertised.
+/// Uncordons the nodes one by one, so that brokers are scheduled on nodes other than those they advertise.
 fn install_aside(stage: &Stage) -> Result<Release> {
     let world = &stage.world;
     NODES.iter().try_for_each(|(node, _)| world.cordon(node, true))?;
@@ -60,7 +61,7 @@ fn install_aside(stage: &Stage) -> Result<Release> {
     Ok(release)
 }
 
-/// Kills leaders until one leads that runs elsewhere than it is advertised; returns the node of its address.
+/// Kills masters until the master runs on a node other than the one it advertises. Returns the advertised node.
 fn leader_aside(release: &Release) -> Result<&'static str> {
     for _ in 0..4 {
         let (address, pod) = faults::leader(release, GROUP)?;

@@ -1,4 +1,4 @@
-//! Every process is killed at the same moment.
+//! All brokers, name servers and controllers are killed at the same time.
 
 use std::time::Duration;
 
@@ -12,27 +12,29 @@ use crate::progress::say;
 use crate::release::Release;
 use crate::report::measured::Measured;
 
-/// Brokers write positions to their disks every 5 s.
+/// Brokers persist consumer offsets every 5 s.
 const WRITTEN: Duration = Duration::from_secs(6);
 
-/// What a broker was writing at that moment must not be in the way of what comes after; not each kill meets such a message.
+/// A partially written message must not block later ones. Not every kill interrupts a write, so the kill is repeated.
 const TIMES: usize = 2;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "all-killed",
-    about: "kill -9 of all brokers and name servers at once: they come back by themselves with every message",
+    about: "kill -9 of all brokers and name servers at once: they recover without losing a message",
     extent: Extent::All,
     tools: &[],
     run,
 };
 
 pub const WITH_CONTROLLERS: Scenario = SCENARIO
-    .with_controllers("all-five-killed", "controllers on 5.5.0: kill -9 of everything at once, the controllers too");
+    .with_controllers("all-five-killed", "controller mode on 5.5.0: kill -9 of all brokers, name servers and controllers at once");
 
-/// Only here there is no master before the first one, so that nothing else tells what is common to its replicas and it.
+/// Only a new cluster is in its first epoch, so no earlier epoch gives the master and its replicas a common truncation
+/// point.
 pub const NEW: Scenario = Scenario {
     name: "new-killed",
-    about: "controllers on 5.5.0: kill -9 of everything in a new cluster, whose master comes back and is copied from again",
+    about: "controller mode on 5.5.0: kill -9 of all servers of a new cluster; the master returns and replication \
+            resumes",
     extent: Extent::All,
     tools: &[FIVE],
     run: new,

@@ -1,4 +1,4 @@
-//! An authority that signs certificates, as cert-manager would: for the names that `rmq` writes into its `Certificate`.
+//! A test CA that signs certificates as cert-manager would, for the names in the rendered `Certificate`.
 
 use std::fs;
 use std::net::SocketAddr;
@@ -11,11 +11,11 @@ use serde_json::{Value, json};
 use crate::process::{filtered, output};
 use crate::sandbox::Scratch;
 
-/// One with a key of its own.
+/// A CA, whose key and certificate are in this directory.
 pub struct Authority(PathBuf);
 
 impl Authority {
-    /// Makes one.
+    /// Creates a self-signed CA.
     pub fn new(scratch: &Scratch, name: &str) -> Result<Self> {
         let folder = scratch.folder(&format!("authorities/{name}"))?;
         let authority = Self(folder);
@@ -23,12 +23,12 @@ impl Authority {
         Ok(authority)
     }
 
-    /// Returns its own certificate, by which clients know it.
+    /// Returns the CA certificate in PEM format.
     pub fn text(&self) -> Result<String> {
         Ok(fs::read_to_string(self.0.join("authority.crt"))?)
     }
 
-    /// Returns what stands in the Secret of a `Certificate`, with a new key each time.
+    /// Returns the Secret data for a `Certificate`, with a new key on each call.
     pub fn sign(&self, certificate: &Value) -> Result<Value> {
         let hosts = |key: &str, kind: &str| {
             let list = certificate["spec"][key].as_array().into_iter().flatten();
@@ -53,7 +53,7 @@ impl Authority {
     }
 }
 
-/// Returns the certificate that a server shows, in the form in which a Secret has it.
+/// Returns the certificate that a server presents, in PEM format.
 pub fn shown(address: SocketAddr) -> Result<String> {
     let mut client = Command::new("timeout");
     client.args(["5", "openssl", "s_client", "-connect", &address.to_string()]);

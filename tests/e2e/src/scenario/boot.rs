@@ -1,4 +1,4 @@
-//! The cluster of the original chart starts, takes 1,000 messages and gives them back.
+//! The cluster of the original chart starts, accepts 1,000 messages and delivers them.
 
 use std::time::Duration;
 
@@ -15,7 +15,8 @@ const MESSAGES: u32 = 1_000;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "boot",
-    about: "three-nodes.yaml boots, elects one leader, takes 1,000 messages, makes declared topics, passes its own smoke test",
+    about: "three-nodes.yaml starts, elects one master, accepts 1,000 messages, creates its topics and passes the \
+            smoke test",
     extent: Extent::Always,
     tools: &[],
     run,
@@ -24,7 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let release = stage.three_nodes(measured)?;
     placement::pinned(release)?;
-    // Its brokers know no types of topics. They copy topics while messages are sent.
+    // These brokers do not support topic types. The topics are replicated while the messages are sent.
     let with_topics = release.changed(&["--set-json", r#"topics=[{"name":"orders"}],groups=[{"name":"workers"}]"#])?;
     let traffic = Traffic::connect(release, GROUP, &From::Inside)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;

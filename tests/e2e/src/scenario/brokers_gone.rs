@@ -1,4 +1,4 @@
-//! The smoke test says so when the brokers are gone.
+//! The smoke test fails with a clear message while no broker runs.
 
 use anyhow::Result;
 
@@ -10,7 +10,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "brokers-gone",
-    about: "the smoke test fails while no broker runs, and succeeds when they are back",
+    about: "the smoke test fails while no broker runs, and succeeds after the brokers restart",
     extent: Extent::All,
     tools: &[],
     run,

@@ -1,4 +1,4 @@
-//! The programs that `rmq client` prints, unchanged, where their users run them.
+//! Runs the unmodified sample clients of `rmq client`, inside and outside the cluster.
 
 use std::os::unix::fs::chown;
 use std::sync::PoisonError;
@@ -25,7 +25,8 @@ use crate::tools::{Program, Tool};
 
 pub const BY_NAME: Scenario = Scenario {
     name: "clients",
-    about: "the printed clients in Java, Spring and Go, outside with hosts lines, elsewhere inside with a merged Corefile",
+    about: "the Java, Spring and Go sample clients work externally with hosts entries, and in another namespace with a \
+            merged Corefile",
     extent: Extent::All,
     tools: &[Tool::Clients],
     run: by_name,
@@ -33,7 +34,7 @@ pub const BY_NAME: Scenario = Scenario {
 
 pub const BY_ADDRESS: Scenario = Scenario {
     name: "clients-by-address",
-    about: "the same clients by node addresses: no hosts line, and CoreDNS as it was",
+    about: "the sample clients work with node addresses, without hosts entries or CoreDNS changes",
     extent: Extent::All,
     tools: &[FIVE, Tool::Clients],
     run: by_address,
@@ -41,31 +42,32 @@ pub const BY_ADDRESS: Scenario = Scenario {
 
 pub const TOUR: Scenario = Scenario {
     name: "tour",
-    about: "each mode on 5.5.0: the smoke test, the toolbox, and those clients with hosts lines and a merged Corefile",
+    about: "each mode on 5.5.0: the smoke test, the toolbox, and the sample clients with hosts entries and a merged \
+            Corefile",
     extent: Extent::All,
     tools: &[FIVE, Tool::Clients],
     run: tour,
 };
 
-/// Each mode of RocketMQ 5 with the members of a group.
+/// Each RocketMQ 5 mode with its number of brokers per group.
 const MODES: [(&str, usize); 3] = [("controller", 3), ("replicated", 3), ("standalone", 1)];
 
 const LANGUAGES: [&str; 3] = ["java", "spring", "go"];
 pub(super) const POSITIONS: [From; 2] = [From::OtherNamespace, From::Outside];
 pub(super) const TOPIC_KNOWN: Duration = Duration::from_mins(1);
-/// How long a program tries, in seconds; one that must fail gets less.
+/// The time limit of a sample client in seconds. A client that is expected to fail gets less.
 const PATIENCE: u32 = 90;
 const IMPATIENCE: u32 = 8;
-/// How often a program is started that must arrive: where much else runs, a first call can take longer than the three
-/// seconds that RocketMQ's client waits. A wrong address is wrong every time.
+/// The number of attempts for a client that must succeed. On a busy machine, a first request can exceed the 3 s timeout
+/// of RocketMQ's client. A wrong address fails on every attempt.
 const TRIES: usize = 5;
 
-/// Where a program runs.
+/// Where a sample client runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum From {
-    /// In a Pod of a namespace that has nothing to do with the cluster.
+    /// In a Pod of an unrelated namespace.
     OtherNamespace,
-    /// On the network outside.
+    /// On the external network.
     Outside,
 }
 
@@ -78,17 +80,17 @@ impl From {
     }
 }
 
-/// One run of the programs of an example.
+/// One run of the sample clients for an example.
 pub(super) struct Printed<'a> {
     pub(super) release: &'a Release,
     pub(super) example: &'a str,
-    /// The lines for the hosts file outside.
+    /// The /etc/hosts lines of external clients.
     pub(super) hosts: String,
-    /// Tells the runs apart.
+    /// A unique name for the run.
     pub(super) run: &'static str,
-    /// The name and the password of their account.
+    /// The ACL user name and password.
     pub(super) account: Option<(&'static str, &'static str)>,
-    /// Whose certificates they take, where there are any.
+    /// The CA that the clients trust, if TLS is enabled.
     pub(super) authority: Option<&'a Authority>,
 }
 
@@ -125,7 +127,7 @@ fn by_name(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
 }
 
 fn by_address(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    // Both examples have the same node ports.
+    // This example uses the same node ports as the shared cluster.
     let release = stage.own("mq", &["-f", "examples/by-address.yaml"], measured)?;
     let printed = |run| Printed {
         release: &release,
@@ -171,18 +173,18 @@ fn tour(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless the map says this of both places where clients run here.
+/// Fails unless the diagram of `rmq addresses` gives this verdict for both client locations.
 fn on_the_map(release: &Release, verdict: &str) -> Result<()> {
     let map = told(release, "addresses", &["-o", "svg"], "")?;
     for place in ["Outside Kubernetes", "In other namespaces"] {
-        // The last place is followed by the end of the description.
+        // The last verdict ends at `</desc>` instead of a semicolon.
         let is_said = map.replace("</desc>", ";").contains(&format!("{place}: {verdict}"));
         ensure!(is_said, "the map does not say \"{place}: {verdict}\"");
     }
     Ok(())
 }
 
-/// Returns what `rmq` prints about the cluster.
+/// Runs an `rmq` command with the release's values, and returns its stdout.
 fn told(release: &Release, command: &str, more: &[&str], stdin: &str) -> Result<String> {
     let words = command.split(' ').chain(["-n", &release.namespace]);
     let values = release.arguments().iter().map(String::as_str);
@@ -190,7 +192,7 @@ fn told(release: &Release, command: &str, more: &[&str], stdin: &str) -> Result<
     manifest::print(&release.world.tools, &words, stdin)
 }
 
-/// Puts what `rmq coredns merge` makes of a Corefile in its place, while CoreDNS runs, and returns it.
+/// Runs `rmq coredns merge` on a Corefile, loads the result into the running CoreDNS, and returns it.
 fn merge(release: &Release, corefile: &str, more: &[&str]) -> Result<String> {
     let more: Vec<&str> = more.iter().copied().chain(["-"]).collect();
     let merged = told(release, "coredns merge", &more, corefile)?;
@@ -198,7 +200,7 @@ fn merge(release: &Release, corefile: &str, more: &[&str]) -> Result<String> {
     Ok(merged)
 }
 
-/// Runs every program at every position: each must get its messages back.
+/// Runs every sample client in every location. Each must consume the messages that it produced.
 fn all_arrive(printed: &Printed) -> Result<()> {
     let topic = create_topic(printed.release, GROUP, TOPIC_KNOWN)?;
     let runs = POSITIONS.into_iter().flat_map(|from| LANGUAGES.map(|language| (language, from)));
@@ -209,7 +211,7 @@ fn all_arrive(printed: &Printed) -> Result<()> {
     arrived.map(drop)
 }
 
-/// A node port that differs from the port of the broker behind it: what the route says is then open nowhere.
+/// Checks that external clients fail if the master's node port differs from the port that it advertises.
 fn wrong_port(printed: &Printed) -> Result<()> {
     let release = printed.release;
     let (_, leader) = faults::leader(release, GROUP)?;
@@ -230,13 +232,13 @@ fn wrong_port(printed: &Printed) -> Result<()> {
     Assertion::OutsideSends.holds_if(failed)
 }
 
-/// What else can go wrong has other words: a program that is missing, or one that was killed.
+/// Returns true for exit code 1, as opposed to a missing or killed program.
 fn has_failed_by_itself(error: &anyhow::Error) -> bool {
     format!("{error:#}").contains("exit status: 1\n")
 }
 
 impl Printed<'_> {
-    /// Runs a program: it must get its messages back.
+    /// Runs a sample client, which must consume the messages that it produced.
     pub(super) fn arrives(&self, language: &str, from: From, topic: &str) -> Result<()> {
         let mut number = 1;
         let printed = loop {
@@ -253,13 +255,13 @@ impl Printed<'_> {
         Ok(())
     }
 
-    /// Runs a program that must fail, and say so.
+    /// Runs a sample client on a new topic. It must exit with an error.
     fn fails(&self, language: &str, from: From) -> Result<()> {
         let topic = create_topic(self.release, GROUP, TOPIC_KNOWN)?;
         self.is_refused_at(language, from, &topic)
     }
 
-    /// Runs a program in another namespace whose account must get it nowhere.
+    /// Runs a sample client in another namespace. It must exit with an error.
     pub(super) fn is_refused(&self, language: &str, topic: &str) -> Result<()> {
         self.is_refused_at(language, From::OtherNamespace, topic)
     }
@@ -272,7 +274,7 @@ impl Printed<'_> {
         }
     }
 
-    /// Fails unless the program that was built is the one that is printed for this very cluster.
+    /// Fails unless the built client's source equals what `rmq client` prints for this release.
     fn is_for_this_cluster(&self, language: &str, from: From, program: &Program) -> Result<()> {
         let folder = program.folders.first().context("a program without a folder")?;
         let file = match language {

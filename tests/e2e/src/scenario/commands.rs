@@ -1,4 +1,4 @@
-//! The commands of the page's tab, typed into a shell as they stand, for every tool that it names.
+//! Runs the commands of the web UI's Install tab verbatim, for every install method.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -19,20 +19,21 @@ use crate::world::World;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "commands",
-    about: "what the page's tab Install says, typed into a shell: kubectl, Helm 3 and 4 bring the cluster up, Argo CD takes it",
+    about: "the commands of the web UI's Install tab create the cluster's objects, for kubectl, Helm 3, Helm 4 and \
+            Argo CD",
     extent: Extent::Named,
     tools: &[Tool::Helm],
     run,
 };
 
-/// The longest that the objects may change by themselves after all commands.
+/// The time within which objects must stop changing after the last command.
 const SETTLED: Duration = Duration::from_mins(1);
-/// The file of the folder that holds what the page says.
+/// The input file with the web UI's instructions.
 const SAID: &str = "commands.json";
-/// The types of Argo CD, as its cluster has them.
+/// The input file with Argo CD's `Application` CRD.
 const ARGO_CD: &str = "application-crd.yaml";
 
-/// What the page says, as tests/page/commands.test.mjs writes it.
+/// The web UI's instructions, as tests/page/commands.test.mjs writes them.
 #[derive(Debug, Deserialize)]
 struct Said {
     name: String,
@@ -45,7 +46,7 @@ struct Way {
     word: String,
     namespace: String,
     steps: Vec<String>,
-    /// What the page gives to the commands.
+    /// The files that the web UI provides for the commands.
     files: BTreeMap<String, String>,
 }
 
@@ -65,7 +66,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     Ok(())
 }
 
-/// The commands for one tool, and a folder with the values and what else they name.
+/// The test of one install method, with a shell whose directory holds the required files.
 struct Work<'a> {
     said: &'a Said,
     way: &'a Way,
@@ -85,14 +86,14 @@ impl<'a> Work<'a> {
             link(&entry.path().canonicalize()?, &desk.folder.join(entry.file_name()))?;
         }
         if way.word == "helm4" {
-            // The same files, in the same place, as after `cargo xtask install`.
+            // Unpack the plugin where `cargo xtask install` puts it.
             let plugins = "~/.local/share/rmq/helm4";
             desk.typed(&format!("mkdir -p {plugins} && tar -xzf rmq-post-renderer-*.tgz -C {plugins}"), 0)?;
         }
         Ok(Self { said, way, desk })
     }
 
-    /// Does all that the page says, and looks at what is there then.
+    /// Runs all steps, and checks that the objects exist.
     fn all(&self) -> Result<()> {
         match self.way.word.as_str() {
             "kubectl" => self.kubectl()?,
@@ -108,19 +109,19 @@ impl<'a> Work<'a> {
         ensure!(diffs.len() == 1, "{} steps show what changes", diffs.len());
         for step in &self.way.steps {
             if step == diffs[0] {
-                // By this code `kubectl diff` says that something changes.
+                // `kubectl diff` exits with 1 if there are differences.
                 let shown = self.desk.typed(step, 1)?;
                 ensure!(shown.contains("kind: StatefulSet"), "{step}\nshows no StatefulSet:\n{shown}");
             } else {
                 self.desk.typed(step, 0)?;
             }
         }
-        // While a controller writes a status, the two that are compared are of different times.
+        // While a controller updates a status, `kubectl diff` compares versions from different times.
         let settled = wait_for("end of the changes, after all of it", SETTLED, || {
             let again = self.desk.output(diffs[0])?;
             Ok((again.status.success() && again.stdout.is_empty()).then_some(()))
         });
-        // What would still change is in the failure of the last try.
+        // Run it once more, so that the error shows the remaining diff.
         settled.or_else(|_| self.desk.typed(diffs[0], 0).map(drop))
     }
 
@@ -134,7 +135,7 @@ impl<'a> Work<'a> {
         Ok(())
     }
 
-    /// Argo CD itself is not here: its cluster is asked about the Application, and the repository applied as it would be.
+    /// Argo CD is not installed. The API server validates the `Application`, and `kubectl` applies the repository.
     fn argo_cd(&self) -> Result<()> {
         let [repository, application] = self.way.steps.as_slice() else { bail!("{} steps", self.way.steps.len()) };
         self.desk.typed("git init -q .", 0)?;
@@ -147,7 +148,7 @@ impl<'a> Work<'a> {
         self.desk.typed(&format!("kubectl apply --server-side -f {ARGO_CD}"), 0)?;
         self.desk.typed("kubectl wait --for condition=established --timeout=60s crd/applications.argoproj.io", 0)?;
         self.desk.typed("kubectl create namespace argocd", 0)?;
-        // A field that Argo CD does not know must be refused: else nothing was judged.
+        // Negative control: the API server must reject an unknown field, or it has validated nothing.
         self.desk
             .typed("sed 's/syncOptions/syncOption/' application.yaml | kubectl create --validate=strict -f -", 1)?;
         self.desk.typed("kubectl create --validate=strict -f application.yaml", 0)?;
@@ -156,7 +157,7 @@ impl<'a> Work<'a> {
         self.desk.typed("kubectl apply --server-side -f manifests", 0).map(drop)
     }
 
-    /// Every object that `rmq` prints for these values is in the cluster.
+    /// Checks that every object that `rmq` renders for these values exists in the cluster.
     fn everything_is_there(&self) -> Result<()> {
         let values = self.desk.folder.join("wanted.yaml");
         std::fs::write(&values, &self.said.values)?;

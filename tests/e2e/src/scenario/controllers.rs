@@ -1,4 +1,4 @@
-//! Controllers, which know who may lead a group: where the leading one runs, and what becomes of one that forgets.
+//! Scenarios in which RocketMQ controllers lose state, and helpers that query the controllers.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -23,7 +23,8 @@ use crate::rocketmq::controllers::{Copies, copies, elect};
 
 pub const EMPTIED: Scenario = Scenario {
     name: "controller-emptied",
-    about: "controllers on 5.5.0: one comes back with an empty store, and is needed to elect the next master",
+    about: "controller mode on 5.5.0: a controller restarts with an empty store, and is needed to elect the next \
+            master",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -31,7 +32,7 @@ pub const EMPTIED: Scenario = Scenario {
 
 pub const MISCOUNTED: Scenario = Scenario {
     name: "masters-miscounted",
-    about: "controllers on 5.5.0 count fewer masters than the brokers have seen: a master comes back by itself",
+    about: "controller mode on 5.5.0: the controllers' epoch is behind the brokers', and the group recovers unaided",
     extent: Extent::All,
     tools: &[FIVE],
     run: miscounted,
@@ -40,7 +41,7 @@ pub const MISCOUNTED: Scenario = Scenario {
 const PORT: u16 = 9878;
 const CLUSTER: &str = "DefaultCluster";
 
-/// Controllers elect within 10 s; a machine with two cores gets more.
+/// Controllers elect a leader within 10 s. A two-core machine gets more time.
 const ELECTION: Duration = Duration::from_mins(1);
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -57,7 +58,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let ready = wait_for("the emptied controller", ELECTION, || Ok(emptied.view().is_ready.then_some(())));
     Assertion::Ready.holds_if(ready)?;
     traffic.flows()?;
-    // Two controllers are a majority only with the one that knew nothing.
+    // The two remaining controllers form a quorum only with the one that was emptied.
     let (_, next) = leading(release)?;
     let (leader, master) = faults::leader(release, GROUP)?;
     traffic.fault(&format!("kill -9 {} and {}", next.name, master.name))?;
@@ -73,12 +74,12 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     traffic.settle(measured)
 }
 
-/// How many masters the brokers have seen more, and how long the controllers may take to count on: a broker that is started anew
-/// again and again waits longer each time.
+/// How far the brokers' epoch is ahead of the controllers', and how long the controllers may take to catch up. Each
+/// broker restart increases the back-off.
 const MORE: u32 = 8;
 const COUNTED: Duration = Duration::from_mins(6);
 
-/// In this time the liveness probe of a controller would have ended it.
+/// Within this time, a failing liveness probe would have restarted the controller.
 const PROBED: Duration = Duration::from_secs(12);
 
 fn miscounted(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -115,7 +116,9 @@ fn miscounted(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     traffic.settle(measured)
 }
 
-/// The file has the number of its entries, a checksum that 0 switches off, and for each master its number and where it began.
+/// Advances the last epoch in a checkpoint file.
+///
+/// The file holds the entry count, a checksum (0 disables the check), and one `EPOCH-START_OFFSET` line per epoch.
 fn count_on(file: &Path) -> Result<()> {
     let text = std::fs::read_to_string(file)?;
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
@@ -129,7 +132,7 @@ fn count_on(file: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Returns the address and the Pod of the controller that leads the others.
+/// Returns the address and Pod of the leader controller.
 pub fn leading(release: &Release) -> Result<(SocketAddr, Arc<Entry>)> {
     let found = wait_for("leading controller", ELECTION, || {
         let running = release.pods("controller").into_iter().filter(|pod| pod.view().is_running);
@@ -139,7 +142,7 @@ pub fn leading(release: &Release) -> Result<(SocketAddr, Arc<Entry>)> {
     Assertion::OneLeader.holds_if(found)
 }
 
-/// Returns what the controllers know of a group.
+/// Returns a broker group's replica state from the leader controller.
 pub fn known(release: &Release, group: &str) -> Result<Copies> {
     copies(leading(release)?.0, group)
 }
@@ -150,14 +153,14 @@ pub fn no_election(release: &Release, epoch: u64, when: &str) -> Result<()> {
     Assertion::OneLeader.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {when}"))
 }
 
-/// Returns the members of the group as the controllers know them: numbers and addresses.
+/// Returns the addresses of the group's brokers by broker ID, according to the controllers.
 pub fn known_members(release: &Release) -> Result<BTreeMap<u64, String>> {
     Ok(known(release, GROUP)?.members())
 }
 
-/// Has the broker on the leading controller's node elected: the node that is missed most.
+/// Moves the master to the leader controller's node, which makes that node's failure the worst case.
 ///
-/// Nobody may be sending: a master that lives acknowledges what it was just given, and the elected one does not have it.
+/// No producer may be running: the old master would acknowledge messages that the new one does not have.
 pub fn gather(release: &Release) -> Result<()> {
     let (address, controller) = leading(release)?;
     let (leader, master) = faults::leader(release, GROUP)?;

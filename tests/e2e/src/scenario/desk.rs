@@ -1,4 +1,4 @@
-//! Somebody at a shell who types what a page says: a folder, and the programs that the page names.
+//! A shell that runs documented commands, with its own working directory and `PATH`.
 
 use std::ffi::OsString;
 use std::fs;
@@ -12,7 +12,7 @@ use crate::progress::say;
 use crate::report::assertion::Assertion;
 use crate::world::World;
 
-/// The longest that one command may take, in seconds.
+/// The timeout of one command, in seconds.
 const LIMIT: &str = "600";
 
 pub struct Desk<'a> {
@@ -22,7 +22,7 @@ pub struct Desk<'a> {
 }
 
 impl<'a> Desk<'a> {
-    /// Puts `kubectl`, `rmq` and these programs on the path of a new folder.
+    /// Creates an empty working directory, and puts `kubectl`, `rmq` and these programs on the `PATH`.
     pub fn new(world: &'a World, name: &str, others: &[(&str, &Path)]) -> Result<Self> {
         let tools = &world.tools;
         let folder = world.scratch.empty_folder(name)?;
@@ -37,7 +37,7 @@ impl<'a> Desk<'a> {
         Ok(Self { world, folder, path })
     }
 
-    /// Types the commands that a guide has behind this mark, such as `<!-- step: join -->`, as they stand.
+    /// Runs the code block after a marker such as `<!-- step: join -->` in a guide, and logs its output.
     pub fn follow(&self, guide: &'static str, mark: &str) -> Result<()> {
         say(mark);
         let printed = self.printed(guide, mark)?;
@@ -45,17 +45,17 @@ impl<'a> Desk<'a> {
         Ok(())
     }
 
-    /// Types these commands, and returns what they print.
+    /// Runs the code block after a marker, and returns its stdout.
     pub fn printed(&self, guide: &'static str, mark: &str) -> Result<String> {
         let commands = self.block(guide, mark)?;
-        // `kubectl diff` ends with 1 when there is something to see.
+        // `kubectl diff` exits with 1 if there are differences.
         let code = i32::from(commands.contains("kubectl diff"));
-        // Whoever follows a guide stops at a command that fails. A program in the folder comes before another of its name.
+        // A user would stop at the first failing command. Programs in the working directory take precedence.
         let printed = self.typed(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), code).context(guide);
         Assertion::Commands.holds_if(printed)
     }
 
-    /// Returns the block of code that a guide has behind this mark.
+    /// Returns the code block after a marker in a guide.
     pub fn block(&self, guide: &str, mark: &str) -> Result<String> {
         let text = fs::read_to_string(self.world.tools.project.join(guide))?;
         let (_, rest) =
@@ -64,7 +64,7 @@ impl<'a> Desk<'a> {
         Ok(block.context("no end of the block")?.1.to_owned())
     }
 
-    /// Runs a command to its end, which must be this one, and returns what it printed.
+    /// Runs a script and returns its stdout. Fails on another exit code or on a warning.
     pub fn typed(&self, text: &str, code: i32) -> Result<String> {
         let output = self.output(text)?;
         let (printed, said) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
@@ -78,7 +78,7 @@ impl<'a> Desk<'a> {
         let mut shell = Command::new("timeout");
         shell.args([LIMIT, "bash", "--norc", "--noprofile", "-o", "pipefail", "-c", text]);
         shell.current_dir(&self.folder).env_clear().env("PATH", &self.path).env("HOME", &self.folder);
-        // git asks who commits.
+        // git requires a committer address.
         shell.env("EMAIL", "reader@example.org");
         shell.env("KUBECONFIG", &self.world.plane.kubeconfig).stdin(Stdio::null());
         shell.output().context("cannot start bash")

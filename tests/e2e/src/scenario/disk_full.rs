@@ -18,7 +18,8 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-full",
-    about: "one broker on 5.5.0 with a disk at 93 %: it rejects new messages, and delivers every timer message afterwards",
+    about: "one broker on 5.5.0 with a disk at 93 %: it rejects new messages, and delivers every timer message \
+            afterwards",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -38,7 +39,7 @@ const OUTAGE: Duration = Duration::from_secs(10);
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.spend()?;
-    // A tmpfs is a file system of its own, so filling it affects nothing else.
+    // A tmpfs is a separate file system, so filling it affects nothing else.
     let volume = json!({"name": "store", "emptyDir": {"medium": "Memory", "sizeLimit": "512Mi"}});
     let patch = json!({"spec": {"template": {"spec": {"volumes": [volume]}}}});
     let patches =

@@ -1,4 +1,4 @@
-//! The guide docs/guides/disk.md, command by command, while a client sends and reads.
+//! Runs the commands of docs/guides/disk.md while a client produces and consumes.
 
 use std::fs;
 
@@ -13,14 +13,14 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
-    about: "docs/guides/disk.md under load: a broker gets a new disk, is filled, and then is the only one that is left",
+    about: "docs/guides/disk.md under load: a broker resyncs onto a new disk, and then takes over as master",
     extent: Extent::All,
     tools: &[FIVE],
     run,
 };
 
 const PAGE: &str = "docs/guides/disk.md";
-/// The broker that the guide speaks of.
+/// The broker whose disk the guide replaces.
 const LOST: &str = "rocketmq-broker-1";
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -48,7 +48,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     for broker in others {
         broker.release();
     }
-    // All that was ever acknowledged is now read from the broker that was filled.
+    // All acknowledged messages are now read from the resynced broker.
     faults::whole(&release, GROUP, 3)?;
     traffic.flows()?;
     traffic.settle(measured)?;

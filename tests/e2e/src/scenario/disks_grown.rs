@@ -1,4 +1,4 @@
-//! The guide docs/guides/grow-volume.md, command by command, while a client sends and reads.
+//! Runs the commands of docs/guides/grow-volume.md while a client produces and consumes.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -17,7 +17,8 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disks-grown",
-    about: "docs/guides/grow-volume.md under load: disks grow and no broker restarts; then each broker gets a new disk",
+    about: "docs/guides/grow-volume.md under load: PVCs expand without a broker restart; then each broker gets a new \
+            PVC",
     extent: Extent::All,
     tools: &[FIVE],
     run,

@@ -1,4 +1,4 @@
-//! A master that lives, while its replicas have reason to think that it does not.
+//! The master is alive, but its replicas have reason to suspect that it has failed.
 
 use std::time::Duration;
 
@@ -13,18 +13,19 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "master-doubted",
-    about: "controllers on 5.5.0: the master is frozen, then cut off from its replicas only, three times each: nothing is lost",
+    about: "controller mode on 5.5.0: the master is frozen, then partitioned from its replicas, three times each; no \
+            message is lost",
     extent: Extent::All,
     tools: &[FIVE],
     run,
 };
 
 const ROUNDS: usize = 3;
-/// Longer than replicas wait, shorter than controllers do.
+/// Longer than the replicas' timeout, shorter than the controllers'.
 const FROZEN: Duration = Duration::from_secs(6);
 const PARTED: Duration = Duration::from_secs(12);
 
-/// Senders that have a message on its way at any time: with one, a loss would be a matter of luck.
+/// Enough producers to always have a message in flight. With only one, detecting a loss would depend on luck.
 const SENDERS: usize = 4;
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {

@@ -1,4 +1,4 @@
-//! What is left of a scenario that failed: a few lines at once, for whoever sees no more than them, and all logs.
+//! Diagnostics for a failed scenario: a short summary on stderr, and a copy of all logs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,16 +9,16 @@ use anyhow::Result;
 use crate::progress::say;
 use crate::world::{NODES, SPARE, World};
 
-/// A client that has logged nothing for this long had no part in it.
+/// A client whose log is older than this is not part of the failure.
 const RECENT: Duration = Duration::from_mins(1);
 
-/// The lines of a client's log that are printed.
+/// The number of lines to print from a client's log.
 const LINES: usize = 12;
 
-/// The first characters of each of them.
+/// The number of characters to print from each line.
 const WIDTH: usize = 300;
 
-/// Prints which Pods were ready, and what the clients said last.
+/// Prints the readiness of each Pod, and the clients' latest warnings.
 pub fn tell(world: &World) {
     for (node, _) in NODES.into_iter().chain([SPARE]) {
         let silent = if world.kubelet.is_silent(node) { ", which is lost" } else { "" };
@@ -42,7 +42,7 @@ pub fn tell(world: &World) {
     }
 }
 
-/// Returns the last warnings and errors of a log, the newest at the end.
+/// Returns the last warnings and errors of a log, oldest first.
 fn complaints(log: &[u8]) -> Vec<String> {
     let text = String::from_utf8_lossy(log);
     let all = text.lines().rev().filter(|line| line.contains(" WARN ") || line.contains(" ERROR "));
@@ -51,7 +51,7 @@ fn complaints(log: &[u8]) -> Vec<String> {
     last
 }
 
-/// Copies what containers and clients logged, and the journals of what was acknowledged and read.
+/// Copies the container logs, the client logs and the message journals to `target`.
 pub fn keep(world: &World, target: &Path) {
     let containers = copy_files(&world.kubelet.logs(), target, "");
     let all = containers.and_then(|()| {
@@ -66,13 +66,13 @@ pub fn keep(world: &World, target: &Path) {
     }
 }
 
-/// Returns the folders of the clients that have run.
+/// Returns the directories of the clients that have run.
 fn clients(world: &World) -> Vec<PathBuf> {
     let folders = fs::read_dir(world.scratch.path("clients")).into_iter().flatten().flatten();
     folders.map(|folder| folder.path()).filter(|folder| folder.join("stderr.log").is_file()).collect()
 }
 
-/// Copies the files of a folder, each with a prefix to its name.
+/// Copies the files of a directory, and prefixes their names.
 fn copy_files(from: &Path, to: &Path, prefix: &str) -> Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {

@@ -1,4 +1,4 @@
-//! What is done to brokers, and waiting until the group has coped with it.
+//! Injects faults into brokers, and waits for the broker group to recover.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -14,14 +14,14 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{Measured, Seconds, Stop};
 
-/// An election takes 6 to 10 s; a machine with two cores gets more.
+/// An election takes 6 to 10 s. A two-core machine gets more time.
 const ELECTION: Duration = Duration::from_mins(1);
 
-/// From a restart until every name server tells of the member again. A name server whose node was lost has another
-/// address; a broker that was connected to it dials that one only when the old connection has been idle for 120 s.
+/// The time for a restarted broker to register with every name server. A name server has a new address after a node
+/// failure, and a broker reconnects only after the old connection has been idle for 120 s.
 const RETURN: Duration = Duration::from_mins(3);
 
-/// Returns the advertised address and the Pod of the leader.
+/// Returns the advertised address and the Pod of the master.
 pub fn leader(release: &Release, group: &str) -> Result<(String, Arc<Entry>)> {
     let found = release.cluster(|cluster| cluster.wait_for_leader(group, None, ELECTION));
     let leader = Assertion::OneLeader.holds_if(found)?;
@@ -29,7 +29,7 @@ pub fn leader(release: &Release, group: &str) -> Result<(String, Arc<Entry>)> {
     Ok((leader, pod))
 }
 
-/// Waits until another member leads.
+/// Waits until a broker other than `former` is master.
 pub fn other_leader(release: &Release, group: &str, former: &str) -> Result<String> {
     let found = release.cluster(|cluster| cluster.wait_for_leader(group, Some(former), ELECTION));
     let leader = Assertion::OneLeader.holds_if(found)?;
@@ -37,7 +37,7 @@ pub fn other_leader(release: &Release, group: &str, former: &str) -> Result<Stri
     Ok(leader)
 }
 
-/// Kills the leader as a crash does, and waits until another member leads; it stays away until it is released.
+/// Kills the master and waits for the failover. The Pod stays down until [`PodHandle::allow_restart`].
 pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<Entry>> {
     let (leader, pod) = self::leader(release, group)?;
     say(&format!("kill -9 {}", pod.name));
@@ -47,7 +47,7 @@ pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<Entry>> {
     Ok(pod)
 }
 
-/// Waits until this many members are registered, one of them leads, and the controllers would elect any of them.
+/// Waits until `members` brokers are registered, one of them is master, and, in controller mode, all are in sync.
 pub fn whole(release: &Release, group: &str, members: usize) -> Result<()> {
     let found = release.cluster(|cluster| cluster.wait_for_members(group, members, RETURN));
     Assertion::OneLeader.holds_if(found)?;
@@ -61,12 +61,12 @@ pub fn whole(release: &Release, group: &str, members: usize) -> Result<()> {
     Assertion::OneLeader.holds_if(in_sync)
 }
 
-/// Waits until every member has what the leader has now.
+/// Waits until every broker has reached the master's current commit log offset.
 pub fn caught_up(release: &Release, group: &str) -> Result<()> {
     let behind = release.cluster(|cluster| {
         let members = cluster.wait_for_members(group, 3, RETURN)?;
         let end = |address: &str| -> Result<u64> {
-            // A broker that has just started has no figures yet.
+            // A broker that has just started has no statistics yet.
             let table = cluster.runtime(address).unwrap_or_default();
             Ok(table.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or_default())
         };
@@ -79,22 +79,22 @@ pub fn caught_up(release: &Release, group: &str) -> Result<()> {
     Assertion::OneLeader.holds_if(behind)
 }
 
-/// Returns the life of every server: its Pod, and how often that was started again.
+/// Returns the UID and restart count of every server Pod.
 pub fn lives(release: &Release) -> Vec<(String, u32)> {
     let pods = ["namesrv", "controller", "broker"].iter().flat_map(|part| release.pods(part));
     pods.map(|pod| (pod.uid.clone(), pod.view().restarts)).collect()
 }
 
-/// Fails when one of these lives has ended.
+/// Fails if a Pod in `before` has been replaced or restarted.
 pub fn live_on(release: &Release, before: &[(String, u32)]) -> Result<()> {
     let after = lives(release);
     let is_kept = before.iter().all(|life| after.contains(life));
     Assertion::Unchanged.check(is_kept, || format!("servers were restarted: {before:?} were there, {after:?} are"))
 }
 
-/// Kills a Pod's processes as a crash does and waits until the kubelet has started them again.
+/// Kills a Pod's containers, and waits until the kubelet has restarted them.
 ///
-/// The broker that comes back may win the election that its own end began: then it leads again.
+/// The restarted broker may win the election that its own crash triggered.
 pub fn kill_and_await_restart(release: &Release, pod: &Entry) -> Result<()> {
     let before = pod.view().restarts;
     pod.kill();
@@ -104,13 +104,13 @@ pub fn kill_and_await_restart(release: &Release, pod: &Entry) -> Result<()> {
     })
 }
 
-/// Deletes a Pod, so that it gets SIGTERM and a successor; checks that it ends by itself and closes its store.
+/// Like [`stop`], and then waits for the replacement Pod.
 pub fn stop_and_await_successor(release: &Release, pod: &Entry, measured: &mut Measured) -> Result<Arc<Entry>> {
     stop(release, pod, &json!({}), measured)?;
     successor(release, pod)
 }
 
-/// Deletes a Pod with these options, so that it gets SIGTERM; checks that it ends by itself and closes its store.
+/// Deletes a Pod with these options, and checks that the broker exits on SIGTERM and closes its store.
 pub fn stop(release: &Release, pod: &Entry, options: &Value, measured: &mut Measured) -> Result<()> {
     let begin = Instant::now();
     release.world.client().delete(&pod.object(), options)?;
@@ -121,28 +121,28 @@ pub fn stop(release: &Release, pod: &Entry, options: &Value, measured: &mut Meas
     note_stop(&ended, begin.elapsed(), measured)
 }
 
-/// Has Kubernetes restart the servers of a part, one after the other, and waits until it is done.
+/// Performs a rolling restart of a component, and waits until it completes.
 ///
-/// It begins when all of them are there, as docs/modes.md says.
+/// It first waits until all Pods are available, as docs/modes.md advises.
 pub fn restart(release: &Release, part: &str) -> Result<()> {
     rolled_out(release, part)?;
     rollout(release, part, &["restart"])?;
     rolled_out(release, part)
 }
 
-/// Waits until every server of a part is as it was applied last.
+/// Waits until the rollout of a component is complete.
 pub fn rolled_out(release: &Release, part: &str) -> Result<()> {
     rollout(release, part, &["status", "--timeout=400s"])
 }
 
-/// Waits until every server is as it was applied last. Console and exporter are not run.
+/// Waits until all rollouts are complete, except for the dashboard and the exporter, which cannot run here.
 pub fn all_rolled_out(release: &Release) -> Result<()> {
     let mut kubectl = release.world.kubectl();
     kubectl.args(["-n", &release.namespace, "rollout", "status", "--timeout=400s", "statefulset,deployment"]);
     output(kubectl.args(["-l", "app.kubernetes.io/component notin (console,exporter)"])).map(drop)
 }
 
-/// Fails unless whoever waits for a part before a restart is kept waiting: one of its servers is down.
+/// Fails unless `kubectl rollout status` blocks for a component, as it must while one of its Pods is down.
 pub fn is_waited_for(release: &Release, part: &str) -> Result<()> {
     wait_for("rollout that waits", Duration::from_secs(20), || {
         Ok(rollout(release, part, &["status", "--timeout=5s"]).is_err().then_some(()))
@@ -155,7 +155,7 @@ fn rollout(release: &Release, part: &str, words: &[&str]) -> Result<()> {
     output(kubectl.args(["-n", &release.namespace, "rollout"]).args(words).arg(&statefulset)).map(drop)
 }
 
-/// Waits until the Pod that takes the place of a stopped one runs.
+/// Waits until the replacement of a deleted Pod is running.
 pub fn successor(release: &Release, stopped: &Entry) -> Result<Arc<Entry>> {
     wait_for("successor of the stopped Pod", RETURN, || {
         let found = release.world.kubelet.pod(&release.namespace, &stopped.name);
@@ -163,7 +163,7 @@ pub fn successor(release: &Release, stopped: &Entry) -> Result<Arc<Entry>> {
     })
 }
 
-/// Notes how a container stopped; fails unless SIGTERM ended it in good order.
+/// Records a container's termination, and fails unless it was a clean shutdown on SIGTERM.
 fn note_stop(ended: &Ended, took: Duration, measured: &mut Measured) -> Result<()> {
     measured.stops.push(Stop {
         container: format!("{}/{}", ended.pod, ended.container),

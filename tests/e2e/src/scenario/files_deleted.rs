@@ -1,4 +1,4 @@
-//! One member comes back with an empty disk when the leader no longer has the beginning of the log.
+//! A broker restarts with an empty disk after retention has deleted the start of the master's commit log.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -17,7 +17,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "files-deleted",
-    about: "a member comes back with an empty store after old files were deleted: it is filled from where the log begins",
+    about: "a broker restarts with an empty store after retention has deleted old files, and resyncs the remaining log",
     extent: Extent::All,
     tools: &[],
     run,
@@ -25,11 +25,11 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "replica-refilled",
-    "controllers on 5.5.0: the same for a replica, which is needed when the master dies",
+    "controller mode on 5.5.0: `files-deleted` for a replica, which is then needed for a failover",
 );
 
-/// Log files of 1 MiB, which may be deleted at any hour. RocketMQ keeps each for an hour at least: their times are put
-/// back.
+/// Commit log files of 1 MiB, which may be deleted at any hour. The minimum retention is one hour, so the test
+/// backdates the files.
 const VALUES: [&str; 6] = [
     "--set",
     "broker.config.mappedFileSizeCommitLog=1048576",
@@ -39,7 +39,7 @@ const VALUES: [&str; 6] = [
     "broker.config.deleteWhen=00;01;02;03;04;05;06;07;08;09;10;11;12;13;14;15;16;17;18;19;20;21;22;23",
 ];
 
-/// At about 500 bytes each, they fill three files.
+/// At about 500 bytes each, these messages fill three files.
 const MESSAGES: u32 = 7_000;
 
 const SINCE: Duration = Duration::from_hours(5);
@@ -78,7 +78,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Makes all but the last files of a broker's log old, and waits until it has deleted the first.
+/// Backdates all but the last two commit log files, and waits until the broker has deleted the first.
 fn lose_oldest_files(release: &Release, pod: &Entry) -> Result<()> {
     let ordinal = pod.name.rsplit('-').next().unwrap_or_default();
     let store = pod.view().volumes.get("store").cloned().context("a broker without a store")?;

@@ -1,4 +1,4 @@
-//! What the coordinator costs under a real kubelet, and that a shortage of CPU causes no election.
+//! Measures the coordinator's resource use under a real kubelet, and checks that CPU starvation causes no election.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -39,7 +39,7 @@ const STARVED_MILLICORES: u32 = 1;
 
 /// The length of each phase: warm-up, measurement, full load and starvation.
 const PHASE: Duration = Duration::from_mins(1);
-/// A coordinator that gets its CPU back must not act on what it saw before.
+/// A coordinator that gets its CPU back must not act on stale observations.
 const RECOVERY: Duration = Duration::from_secs(20);
 const SENDERS: usize = 8;
 

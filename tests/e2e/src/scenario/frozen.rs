@@ -1,4 +1,5 @@
-//! With TLS, a frozen broker is restarted. The same cluster shows two things that the coordinator must leave alone.
+//! With TLS, a frozen broker is restarted. The coordinator also ignores stale switchover requests and keeps
+//! `brokerPermission`.
 
 use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime};
@@ -19,7 +20,8 @@ use crate::rocketmq::remoting::{Code, Request};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "broker-frozen",
-    about: "controllers on 5.5.0 with TLS: a frozen broker is restarted; a stale switchover request moves no master; brokerPermission is kept",
+    about: "controller mode on 5.5.0 with TLS: a frozen broker is restarted, a stale switchover request is ignored, \
+            and brokerPermission is kept",
     extent: Extent::All,
     tools: &[FIVE],
     run,

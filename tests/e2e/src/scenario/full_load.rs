@@ -1,5 +1,4 @@
-//! As many messages as go, and half of the processors taken away: nobody is given up who is only slow, and a master that
-//! is stopped hands over without a loss.
+//! Under full load with half of the CPUs busy, slowness causes no failover, and a switchover loses no message.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
@@ -19,7 +18,8 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "full-load",
-    about: "controllers on 5.5.0: ten minutes of full load with every second core taken, and no election; then its masters are stopped",
+    about: "controller mode on 5.5.0: ten minutes of full load with half of the CPUs busy cause no election; then \
+            masters are stopped",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -59,7 +59,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     traffic.settle(measured)
 }
 
-/// The slower everything is, the longer the old master does not know that another one was elected.
+/// Stops the master repeatedly. Under load, the old master takes longer to learn that it has been replaced.
 fn stop_masters(release: &Release, traffic: &mut Traffic) -> Result<()> {
     for _ in 0..STOPS {
         traffic.flows()?;

@@ -1,4 +1,4 @@
-//! How long nobody can send when a master ends, five times in each way: the numbers of docs/modes.md.
+//! Measures how long producers pause after each kind of master failure. docs/modes.md reports these numbers.
 
 use std::time::Duration;
 
@@ -17,7 +17,8 @@ use crate::report::measured::Measured;
 
 pub const TWO_COPIES: Scenario = Scenario {
     name: "gaps",
-    about: "controllers on 5.5.0: masters are killed, stopped, cut off, and that with the leading controller, five times each: the medians of the gaps",
+    about: "controller mode on 5.5.0: the median pause in sending when the master is killed, stopped, or disconnected \
+            with or without the leader controller",
     extent: Extent::All,
     tools: &[FIVE],
     run: |stage, measured| run(stage, &[], measured),
@@ -25,7 +26,7 @@ pub const TWO_COPIES: Scenario = Scenario {
 
 pub const ONE_COPY: Scenario = Scenario {
     name: "gaps-one-copy",
-    about: "the same with acknowledge: oneCopy",
+    about: "`gaps` with acknowledge: oneCopy",
     extent: Extent::All,
     tools: &[FIVE],
     run: |stage, measured| run(stage, &["--set", "broker.acknowledge=oneCopy"], measured),
@@ -33,19 +34,20 @@ pub const ONE_COPY: Scenario = Scenario {
 
 pub const BESIDE_STOCK: Scenario = Scenario {
     name: "gaps-beside-stock",
-    about: "what `cargo xtask bench --cluster` runs: throughput and gaps, beside a stock configuration with the same durability",
+    about: "the benchmark of `cargo xtask bench --cluster`: throughput and gaps, compared with an equally durable \
+            stock configuration",
     extent: Extent::Named,
     tools: &[FIVE],
     run: beside_stock,
 };
 
-/// Nobody promises anything for the other side.
+/// The gap limit for stock brokers and default clients, for which `rmq` promises nothing.
 pub(super) const UNTUNED_GAP: Duration = Duration::from_mins(5);
 
 /// The budget for throughput, as a share of the stock configuration's.
 const LEAST_THROUGHPUT: f64 = 0.95;
 
-/// Keys that `rmq` writes for short gaps, in the files of brokers and controllers.
+/// The broker and controller config keys that `rmq` sets to shorten failover.
 const TUNED: [&str; 12] = [
     "checkSyncStateSetPeriod",
     "haHousekeepingInterval",
@@ -63,13 +65,13 @@ const TUNED: [&str; 12] = [
 
 const ROUNDS: usize = 5;
 
-/// Longer than it takes until the controllers give a silent master up.
+/// Longer than the controllers' timeout for an unresponsive master.
 const CUT: Duration = Duration::from_secs(20);
 
-/// How long Java remembers where a Pod was. Whoever leads again within this time is looked for at its old address.
+/// The TTL of Java's DNS cache. Within this time, clients connect to a restarted broker at its old address.
 pub(super) const REMEMBERED: Duration = Duration::from_secs(30);
 
-/// Something that ends a master, and its return.
+/// Injects a master failure and then undoes it.
 pub(super) type End = fn(&Release, &mut Measured) -> Result<()>;
 
 const STOPPED: (&str, End) = ("SIGTERM", stopped);
@@ -77,7 +79,7 @@ const CUT_OFF: (&str, End) = ("cut off", cut_off);
 const CUT_OFF_BOTH: (&str, End) = ("cut off with the leading controller", cut_off_both);
 const KILLED: (&str, End) = ("kill -9", killed);
 
-/// Crashes come last: a Pod that has crashed is no witness of a clean stop.
+/// The kill comes last, because a Pod's earlier crash would be mistaken for an unclean stop.
 pub(super) const ENDS: [(&str, End); 4] = [STOPPED, CUT_OFF, CUT_OFF_BOTH, KILLED];
 
 fn run(stage: &mut Stage, arguments: &[&str], measured: &mut Measured) -> Result<()> {

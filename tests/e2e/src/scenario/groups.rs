@@ -1,4 +1,4 @@
-//! The guide docs/guides/groups.md, command by command: a group comes, is read to its end, goes, and comes back.
+//! Runs the commands of docs/guides/groups.md: a broker group is added, drained, removed and added again.
 
 use anyhow::{Context, Result};
 
@@ -16,7 +16,8 @@ use crate::world::World;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "groups",
-    about: "docs/guides/groups.md: under load, a group comes, is read to its end, goes, and comes back with its messages",
+    about: "docs/guides/groups.md under load: a broker group is added, drained, removed, and added again with its \
+            messages",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -31,7 +32,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let release = guide.start(&one)?;
     boot(&release, measured)?;
     let before = faults::lives(&release);
-    // Its topic is not in the values.
+    // This client's topic is not declared in the values.
     let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
     traffic.flows()?;
     traffic.fault("one more group")?;
@@ -59,7 +60,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Returns values with a topic and this many groups, as the guide writes it.
+/// Returns values with one topic and this many broker groups, as in the guide.
 fn values(world: &World, groups: u32) -> Result<String> {
     let small = std::fs::read_to_string(manifest::small_values(&world.tools))?;
     Ok(small.replacen("\nbroker:\n", &format!("\ntopics:\n- name: orders\n\nbroker:\n  groups: {groups}\n"), 1))
@@ -70,7 +71,7 @@ fn has_topic_of_values(release: &Release) -> Result<()> {
     Assertion::TopicSynced.holds_if(queues).map(drop)
 }
 
-/// Returns how many messages of the client the second group has acknowledged; fails unless it is more than before.
+/// Returns how many of the client's messages the second group has acknowledged. Fails unless that exceeds `before`.
 fn taken_beyond(traffic: &Traffic, before: usize) -> Result<usize> {
     let sent = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
     let all = ledger::acknowledged(&sent.file)?;

@@ -1,4 +1,4 @@
-//! A guide whose commands are typed step by step, as they stand behind marks such as `<!-- step: join -->`.
+//! Runs the steps of a guide verbatim. Each step is the code block after a marker such as `<!-- step: join -->`.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -16,10 +16,10 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::world::World;
 
-/// The namespace that the guides name.
+/// The namespace that the guides use.
 pub const NAMESPACE: &str = "mq";
 
-/// The file that they name.
+/// The values file that the guides use.
 const VALUES: &str = "values.yaml";
 const APPLY: &str = "rmq render -f values.yaml -n mq | kubectl apply --server-side -f -";
 
@@ -30,13 +30,13 @@ pub struct Guide<'a> {
 }
 
 impl<'a> Guide<'a> {
-    /// Opens a page at a desk of its own.
+    /// Opens a guide with its own shell.
     pub fn open(world: &'a Arc<World>, page: &'static str) -> Result<Self> {
         let name = page.rsplit('/').next().unwrap_or(page).trim_end_matches(".md");
         Ok(Self { desk: Desk::new(world, name, &[])?, world, page })
     }
 
-    /// Starts the cluster of somebody who opens the guide then.
+    /// Installs the cluster that the guide assumes to exist.
     pub fn start(&self, values: &str) -> Result<Release> {
         self.world.create_namespace(NAMESPACE)?;
         let release = self.write(values)?;
@@ -44,7 +44,7 @@ impl<'a> Guide<'a> {
         Ok(release)
     }
 
-    /// Writes the values anew, and returns the cluster that they describe.
+    /// Overwrites the values file, and returns the release that it describes.
     pub fn write(&self, values: &str) -> Result<Release> {
         fs::write(self.desk.folder.join(VALUES), values)?;
         let release = self.release(&[VALUES])?;
@@ -52,7 +52,7 @@ impl<'a> Guide<'a> {
         Ok(release)
     }
 
-    /// Returns the cluster that these files of the desk describe.
+    /// Returns the release that these values files in the shell's directory describe.
     pub fn release(&self, files: &[&str]) -> Result<Release> {
         let paths: Vec<String> = files.iter().map(|file| self.desk.folder.join(file).display().to_string()).collect();
         let arguments: Vec<&str> = paths.iter().flat_map(|path| ["-f", path]).collect();
@@ -60,7 +60,7 @@ impl<'a> Guide<'a> {
         Ok(Release::of_others(self.world, NAMESPACE, objects))
     }
 
-    /// Types the commands of these steps as they stand.
+    /// Runs these steps in order.
     pub fn follow(&self, steps: &[&str]) -> Result<()> {
         for step in steps {
             self.open_toolbox()?;
@@ -71,13 +71,14 @@ impl<'a> Guide<'a> {
         Ok(())
     }
 
-    /// Types the commands of a step, and returns what they print.
+    /// Runs one step and returns its stdout.
     pub fn printed(&self, step: &str) -> Result<String> {
         self.open_toolbox()?;
         self.desk.printed(self.page, &format!("step: {step}"))
     }
 
-    /// The simulated kubelet does not serve `kubectl exec`: so that it works as printed, another program of this name stands before it.
+    /// Installs a `kubectl` wrapper that runs commands in the toolbox, because the simulated kubelet does not serve
+    /// `kubectl exec`.
     fn open_toolbox(&self) -> Result<()> {
         let kubelet = &self.world.kubelet;
         let toolboxes = || kubelet.pods(NAMESPACE).into_iter().filter(|pod| pod.name.starts_with("rocketmq-toolbox-"));

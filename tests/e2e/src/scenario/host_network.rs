@@ -1,4 +1,4 @@
-//! Brokers in the network of their nodes.
+//! Brokers with `hostNetwork`.
 
 use anyhow::Result;
 
@@ -14,7 +14,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "host-network",
-    about: "two groups of brokers share the networks of three nodes; clients inside and outside, and again without a master",
+    about: "two broker groups use the host network of three nodes; in-cluster and external clients work before and \
+            after a failover",
     extent: Extent::All,
     tools: &[FIVE, Tool::Clients],
     run,

@@ -1,8 +1,8 @@
-//! DLedger from 5.2.0 on loses acknowledged messages after unclean restarts: shown, so that the day is noticed on which
-//! it no longer does.
+//! Reproduces a known bug, to detect when it is fixed: since 5.2.0, DLedger loses acknowledged messages after unclean
+//! restarts.
 //!
-//! A recovering broker cuts its queues back to an offset that is short by 48 bytes for each entry. That shows only where
-//! the cut is below its last checkpoint: there must be many entries, and the log must have rested before each kill.
+//! A recovering broker truncates its consume queues to an offset that is 48 bytes too low for each entry. Messages are
+//! lost only if that offset is below the last checkpoint. This needs many entries, and an idle period before each kill.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -40,10 +40,10 @@ const VALUES: [&str; 8] = [
 /// Longer than the interval at which a broker writes its checkpoint.
 const QUIET: Duration = Duration::from_secs(75);
 
-/// 48 bytes for each of them must be more than what is written between the rest and the kill: 500 messages of 500 bytes.
+/// 48 bytes per message must exceed what is written between the idle period and the kill: 500 messages of 500 bytes.
 const MESSAGES: u32 = 8_000;
 
-/// At the fourth failure of a group of three somebody leads for the second time.
+/// In a group of three, some broker is master for the second time by the fourth failure.
 const ROUNDS: usize = 4;
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -68,7 +68,8 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     is_lost(ended)
 }
 
-/// Succeeds when messages were lost, and fails when none was: then the check that refuses this version can be dropped.
+/// Succeeds only if messages were lost. Otherwise the bug is fixed, and the rule that rejects this version can be
+/// removed.
 fn is_lost(ended: Result<()>) -> Result<()> {
     let Err(error) = ended else {
         return Assertion::KnownDefect.check(false, || {

@@ -1,4 +1,4 @@
-//! The leader is killed, and when it leads again it is killed again: nothing that was acknowledged is lost.
+//! The master is killed, and then its successor. No acknowledged message is lost.
 
 use anyhow::Result;
 
@@ -10,17 +10,17 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
-    about: "kill -9 of the leader without a restart, and of its successor with one: nothing acknowledged is lost",
+    about: "kill -9 of the master without a restart, and of its successor with one: no acknowledged message is lost",
     extent: Extent::All,
     tools: &[],
     run,
 };
 
-/// An ordinary run can do without: `cargo xtask test` has it.
+/// Not in the default run, because `cargo xtask test` covers it.
 pub const WITH_CONTROLLERS: Scenario = SCENARIO
     .with_controllers(
         "master-killed",
-        "controllers on 5.5.0: kill -9 of the master without a restart, and of its successor with one",
+        "controller mode on 5.5.0: kill -9 of the master without a restart, and of its successor with one",
     )
     .in_long_runs();
 

@@ -1,4 +1,4 @@
-//! Leaders crash, stop and come back until one that came back leads again and crashes again.
+//! Masters are stopped or killed until a restarted broker becomes master again and is killed too.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-restarted",
-    about: "SIGTERM and kill -9 of leaders that come back, until one of these leads and is killed again",
+    about: "masters are stopped or killed and restart, until a restarted broker is master again and is killed too",
     extent: Extent::All,
     tools: &[],
     run,
@@ -20,10 +20,11 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "master-restarted",
-    "controllers on 5.5.0: masters crash and stop until one that came back leads, and is killed again",
+    "controller mode on 5.5.0: masters are stopped or killed until a restarted broker is master again and is \
+         killed too",
 );
 
-/// Three members: at the fourth failure one of them leads for the second time.
+/// In a group of three, some broker is master for the second time by the fourth failure.
 const ROUNDS: usize = 4;
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {

@@ -1,6 +1,6 @@
-//! What `rmq lint` says that Kubernetes refuses, held against the real API server.
+//! Checks that the API server rejects exactly the manifests for which `rmq lint` predicts a rejection.
 //!
-//! All nodes are closed meanwhile, so that no Pod starts.
+//! All nodes are cordoned, so that no Pod starts.
 
 use std::process::Output;
 
@@ -15,19 +15,20 @@ use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "linted",
-    about: "each fault of tests/data/lint/kinds.txt is applied: the API server refuses just those of which rmq lint says so",
+    about: "the API server rejects exactly the cases of tests/data/lint/kinds.txt for which rmq lint predicts a \
+            rejection",
     extent: Extent::All,
     tools: &[],
     run,
 };
 
-/// The namespaces of the healthy clusters.
+/// The namespaces of the base manifests.
 const NAMESPACES: [&str; 2] = ["shop", "mq"];
 
-/// Groups of kinds that this API server does not have.
+/// API groups that this API server does not serve.
 const UNKNOWN: [&str; 2] = ["rocketmq.apache.org/", "gateway.networking.k8s.io/"];
 
-/// The codes of what the API server refuses.
+/// The finding codes that predict a rejection by the API server.
 const REFUSED: [&str; 7] = ["RMQ101", "RMQ102", "RMQ120", "RMQ121", "RMQ124", "RMQ503", "RMQ504"];
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -35,7 +36,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let world = &stage.world;
     NODES.iter().try_for_each(|(node, _)| world.cordon(node, true))?;
     NAMESPACES.iter().try_for_each(|name| world.create_open_namespace(name))?;
-    // What `rmq` leaves to others is not judged.
+    // Skip the cases that `rmq` leaves to other tools.
     let mut faults = faults::read(&world.tools.project.join("tests/data/lint"))?;
     faults.retain(|fault| {
         !UNKNOWN.iter().any(|group| fault.text.contains(group)) && !fault.about.ends_with("for others")
@@ -56,7 +57,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     world.restore_nodes()
 }
 
-/// A node port is taken only by a Service that is really made.
+/// Creates the objects of a case. It is a dry run unless there are node ports, which only a real Service allocates.
 fn apply(world: &World, fault: &Fault) -> Result<Output> {
     let file = world.scratch.path("linted.yaml");
     std::fs::write(&file, &fault.text)?;

@@ -1,4 +1,4 @@
-//! Load balancers whose addresses nobody knows before they are there.
+//! Load balancers whose addresses are unknown until they are provisioned.
 
 use std::path::Path;
 use std::process::Command;
@@ -19,13 +19,14 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "load-balancers",
-    about: "clients outside come in at load balancers, whose addresses the printed next step reads; and again without the master",
+    about: "external clients connect through load balancers whose addresses the printed next step reads, before and \
+            after a failover",
     extent: Extent::All,
     tools: &[FIVE, Tool::Clients],
     run,
 };
 
-/// What stands in the example, as if nobody had reserved an address.
+/// Values that remove the example's reserved addresses.
 const NONE: &str = "external: {loadBalancer: {addresses: null}}\n";
 
 const ADDRESSES: Duration = Duration::from_secs(30);
@@ -48,11 +49,11 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Does what the next steps of `rmq render` say about load balancers, up to the file with their addresses.
+/// Runs the next step that `rmq render` prints for load balancers, which writes their addresses to a file.
 fn second_step(release: &Release, folder: &Path) -> Result<()> {
     let tools = &release.world.tools;
     let render = format!("{} render -n {} {}", tools.rmq.display(), release.namespace, release.arguments().join(" "));
-    // They are for people, and so for terminals.
+    // `rmq` prints next steps only to a terminal.
     let mut terminal = Command::new("script");
     terminal.args(["-qec", &format!("{render} > /dev/null"), "/dev/null"]).current_dir(&tools.project);
     let said = String::from_utf8_lossy(&output(&mut terminal)?).replace('\r', "");

@@ -1,4 +1,4 @@
-//! Files of manifests, taken by an API server of their own; nothing runs them.
+//! Applies manifest files to a separate API server, without running any Pod.
 
 use anyhow::{Context, Result, ensure};
 
@@ -12,7 +12,7 @@ use crate::world::NODE_PORTS;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "manifests",
-    about: "each file given by --manifests is taken by an empty API server: no unknown field, no warning",
+    about: "an empty API server accepts each --manifests file, without unknown fields or warnings",
     extent: Extent::Named,
     tools: &[],
     run,

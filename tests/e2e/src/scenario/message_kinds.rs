@@ -1,4 +1,4 @@
-//! What a failover does to delayed, transactional and retried messages.
+//! Tests delayed, transactional and retried messages across failovers.
 
 use std::thread;
 use std::time::Duration;
@@ -16,7 +16,8 @@ use crate::rocketmq::topics::{self, New};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "message-kinds",
-    about: "controllers on 5.5.0: the master is killed, then deleted, and no delayed or transactional message is lost; a few retries can be",
+    about: "controller mode on 5.5.0: the master is killed, then deleted; no delayed or transactional message is lost, \
+            but a few retries can be",
     extent: Extent::All,
     tools: &[FIVE],
     run,

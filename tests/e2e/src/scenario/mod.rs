@@ -1,7 +1,7 @@
-//! What is tried on a cluster, one file each.
+//! The scenarios, and the runner that executes them.
 //!
-//! A scenario gets the [`stage::Stage`]: the world and, when it asks for it, the shared three-node cluster, healthy. It
-//! notes what it measures and fails at a named assertion. A new scenario is one file and one line in [`ALL`].
+//! A scenario receives the [`harness::Harness`], which provides the testbed and, on request, a healthy shared cluster.
+//! It records measurements, and fails with a named assertion. A new scenario needs one file and one line in [`ALL`].
 
 mod accounts;
 mod address_unpinned;
@@ -82,25 +82,24 @@ use crate::report::measured::Measured;
 use crate::tools::Tool;
 use stage::Stage;
 
-/// One thing that is tried.
+/// One end-to-end test.
 pub struct Scenario {
-    /// Its name on the command line.
+    /// The name on the command line.
     pub name: &'static str,
-    /// What it shows, in one sentence.
+    /// A one-line description.
     pub about: &'static str,
-    /// When it runs without being named.
+    /// Which runs include the scenario when it is not named.
     pub extent: Extent,
-    /// What it needs beside the cluster.
+    /// The prerequisites, in addition to the Kubernetes cluster.
     pub tools: &'static [Tool],
-    /// Tries it.
     pub run: fn(&mut Stage, &mut Measured) -> Result<()>,
 }
 
-/// RocketMQ 5: brokers of the shared cluster have their masters elected by controllers then.
+/// RocketMQ 5.5.0. For a scenario that requires it, the shared cluster runs in controller mode.
 pub const FIVE: Tool = Tool::RocketMq("5.5.0");
 
 impl Scenario {
-    /// Returns the same scenario on brokers of RocketMQ 5 with controllers.
+    /// Returns the same scenario for RocketMQ 5 in controller mode.
     const fn with_controllers(self, name: &'static str, about: &'static str) -> Self {
         Self { name, about, tools: &[FIVE], ..self }
     }
@@ -111,18 +110,18 @@ impl Scenario {
     }
 }
 
-/// When a scenario runs without being named.
+/// Which runs include a scenario when it is not named.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
     /// In every run.
     Always,
     /// With `--all` only.
     All,
-    /// Never: the call gives what it tries.
+    /// Only when named, because it needs command-line inputs or is a benchmark.
     Named,
 }
 
-/// Every scenario, in an order in which the shared cluster is used while it is whole.
+/// All scenarios, ordered so that the shared cluster is reused while it is healthy.
 pub const ALL: &[&Scenario] = &[
     &network::SCENARIO,
     &coredns::SCENARIO,
@@ -145,7 +144,7 @@ pub const ALL: &[&Scenario] = &[
     &store_emptied::SCENARIO,
     &brokers_gone::SCENARIO,
     &outside::REBOOTED,
-    // It leaves name servers together on one node.
+    // This scenario leaves several name servers on one node.
     &placement::DRAIN,
     &leader_killed::WITH_CONTROLLERS,
     &leader_restarted::WITH_CONTROLLERS,
@@ -164,7 +163,7 @@ pub const ALL: &[&Scenario] = &[
     &controllers::MISCOUNTED,
     &full_load::SCENARIO,
     &master_replaced::SCENARIO,
-    // From here on each has a cluster of its own.
+    // Each of the following scenarios installs its own cluster.
     &survives::SCENARIO,
     &standalone::SCENARIO,
     &replicated::SCENARIO,
@@ -225,7 +224,7 @@ pub const ALL: &[&Scenario] = &[
     &pages::SCENARIO,
 ];
 
-/// Returns the scenarios of a run: those that are named, or else the ordinary ones or all for this kind of nodes.
+/// Returns the named scenarios. Without names, returns the default ones, or all, for this kind of nodes.
 pub fn chosen(names: &[String], all: bool, nodes: Nodes) -> Result<Vec<&'static Scenario>> {
     if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
         let known: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();
@@ -241,7 +240,7 @@ pub fn chosen(names: &[String], all: bool, nodes: Nodes) -> Result<Vec<&'static 
     Ok(ALL.iter().copied().filter(|scenario| is_named(scenario) || is_ordinary(scenario)).collect())
 }
 
-/// Runs scenarios one after the other; the first line of each failure is printed when it happens.
+/// Runs scenarios sequentially. After a failure, it prints diagnostics and resets the cluster.
 pub fn run_all(scenarios: &[&Scenario], stage: &mut Stage) -> Report {
     let mut report = Report::default();
     for (number, scenario) in scenarios.iter().enumerate() {
@@ -268,7 +267,7 @@ mod tests {
 
     use super::*;
 
-    /// Returns what stands between two markers of a page of docs/.
+    /// Returns the text between two markers in a page of docs/.
     fn section(page: &str, marker: &str) -> String {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs").join(page);
         let text = std::fs::read_to_string(&path).unwrap();

@@ -1,4 +1,4 @@
-//! The guide docs/guides/move.md, command by command, while old clients send messages of every kind and read them.
+//! Runs the commands of docs/guides/move.md while existing clients produce and consume every kind of message.
 
 use std::fs;
 use std::thread;
@@ -24,7 +24,8 @@ use crate::world::World;
 
 pub const FROM_RAFT: Scenario = Scenario {
     name: "moved",
-    about: "docs/guides/move.md from DLedger on 4.9.7, as another chart runs it: messages of every kind, and old clients go on",
+    about: "docs/guides/move.md from another chart's DLedger cluster on 4.9.7, while existing clients send every kind \
+            of message",
     extent: Extent::All,
     tools: &[FIVE, Tool::Helm, Tool::RocketMq("4.9.7")],
     run: from_raft,
@@ -32,7 +33,8 @@ pub const FROM_RAFT: Scenario = Scenario {
 
 pub const FROM_MASTERS: Scenario = Scenario {
     name: "moved-back",
-    about: "the same from two masters with replicas on 4.9.7; a new master dies in the middle, and then the way back is taken",
+    about: "docs/guides/move.md from two master-slave groups on 4.9.7; a new master is killed midway, and the \
+            migration is rolled back",
     extent: Extent::All,
     tools: &[FIVE, Tool::Helm, Tool::RocketMq("4.9.7")],
     run: from_masters,
@@ -40,29 +42,29 @@ pub const FROM_MASTERS: Scenario = Scenario {
 
 pub const FROM_ACCOUNTS: Scenario = Scenario {
     name: "moved-accounts",
-    about: "the same from one broker on 5.3.3, whose clients have accounts",
+    about: "docs/guides/move.md from one broker on 5.3.3 whose clients use ACL",
     extent: Extent::All,
     tools: &[FIVE, Tool::RocketMq("5.3.3")],
     run: from_accounts,
 };
 
 const PAGE: &str = "docs/guides/move.md";
-/// The name of the old release, whose name servers the guide joins.
+/// The name of the old release, with whose name servers the new brokers register.
 const OLD: &str = "old";
 const NAME_SERVERS: &str = "old-namesrv-0.old-namesrv-headless:9876;old-namesrv-1.old-namesrv-headless:9876";
 const NOBODY: [&str; 2] = ["", ""];
 const KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
-/// How long any kind of message may find no broker, in milliseconds.
+/// The longest allowed gap in sending for any message kind, in milliseconds.
 const LONGEST: u64 = 5000;
-/// Old clients ask for routes every 30 s.
+/// Existing clients refresh their routes every 30 s.
 const LEARNT: Duration = Duration::from_secs(35);
 const READ: Duration = Duration::from_mins(2);
 
-/// Returns another chart with these settings; each line of its config that is named becomes another one.
+/// Renders the third-party chart with these settings, and applies the `[old, new]` text replacements.
 fn chart(world: &World, name: &str, set: &str, lines: &[[&str; 2]]) -> Result<Vec<Value>> {
     let words =
         ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set];
-    // By default a broker asks for the end of a transaction once a minute.
+    // By default, a broker checks open transactions once a minute.
     let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(lines);
     let chart = Helm::four(world)?.done(&words)?;
     objects_of(world, name, &all.fold(chart, |text, [old, new]| text.replace(old, new)))
@@ -109,13 +111,13 @@ fn from_masters(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     work.end(measured, false)
 }
 
-/// The accounts of RocketMQ 4, which 5.3 still reads.
+/// An ACL 1.0 file, which RocketMQ 5.3 still reads.
 const ACCOUNTS: &str = "accounts:\n\
     - accessKey: shop\n  secretKey: shop-12345\n  admin: false\n  defaultTopicPerm: PUB|SUB\n  defaultGroupPerm: PUB|SUB\n\
     - accessKey: boss\n  secretKey: boss-12345\n  admin: true\n";
 
 fn from_accounts(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    // RocketMQ looks for the file below its own folder.
+    // RocketMQ resolves the file's path relative to its home directory.
     let values = json!({"broker": {
         "config": {"aclEnable": true, "autoCreateTopicEnable": true, "transactionCheckInterval": 5000},
         "jvm": {"options": ["-Drocketmq.acl.plain.file=/../../../accounts/plain_acl.yml"]},
@@ -167,7 +169,7 @@ fn make_topics(old: &Release, groups: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Clients of an old cluster, and somebody who follows the guide.
+/// A migration in progress: the guide, and the clients of the old cluster.
 struct Work<'a> {
     guide: Guide<'a>,
     clients: Traffic<'a>,
@@ -181,7 +183,8 @@ impl<'a> Work<'a> {
         Ok(Self { guide: Guide::open(&old.world, PAGE)?, clients })
     }
 
-    /// Ends the sending: everything must have arrived; without a crash, once and in order.
+    /// Stops the producers and checks that no message is lost. Without a crash, delivery must also be exactly once and
+    /// in order.
     fn end(self, measured: &mut Measured, is_calm: bool) -> Result<()> {
         let Mixture { kinds } = self.clients.driver().stop_mixing(READ)?;
         for (kind, found) in &kinds {

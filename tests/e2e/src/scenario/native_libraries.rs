@@ -13,7 +13,8 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "native-libraries",
-    about: "kill -9 of a broker, a controller, a name server and a proxy on 5.5.0: no native library piles up in /tmp",
+    about: "kill -9 of a broker, a controller, a name server and a proxy on 5.5.0: native libraries do not accumulate \
+            in /tmp",
     extent: Extent::All,
     tools: &[FIVE],
     run,

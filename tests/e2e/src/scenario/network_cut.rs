@@ -1,4 +1,4 @@
-//! The leader is cut off for half a minute, from everybody or from the controllers, and hears of the new one.
+//! The master is partitioned for 30 s, from all hosts or only from the controllers, and then rejoins as a replica.
 
 use std::time::{Duration, Instant};
 
@@ -14,7 +14,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network-cut",
-    about: "the leader is cut off for 30 s while its processes live: no second leader takes messages",
+    about: "the running master is disconnected for 30 s: two masters never accept messages at the same time",
     extent: Extent::All,
     tools: &[],
     run,
@@ -22,12 +22,13 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "master-cut-off",
-    "controllers on 5.5.0: the master is cut off for 30 s, and takes no message that is lost",
+    "controller mode on 5.5.0: the master is disconnected for 30 s, and no acknowledged message is lost",
 );
 
 pub const UNSEEN: Scenario = Scenario {
     name: "master-unseen",
-    about: "controllers on 5.5.0: for 30 s the master reaches all but the controllers, and takes no message that is lost",
+    about: "controller mode on 5.5.0: the master is partitioned from the controllers for 30 s, and no acknowledged \
+            message is lost",
     extent: Extent::All,
     tools: &[FIVE],
     run: lose_sight,

@@ -1,4 +1,4 @@
-//! The guide docs/guides/replace-node.md, command by command, with volumes that stay on the old node.
+//! Runs the commands of docs/guides/replace-node.md, with local volumes that stay on the old node.
 
 use std::thread;
 use std::time::Duration;
@@ -16,7 +16,8 @@ use crate::world::{NODES, SPARE, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "node-replaced",
-    about: "docs/guides/replace-node.md: a node goes for good, and the broker on the new one is filled and needed",
+    about: "docs/guides/replace-node.md: a node is replaced, and the broker on the new node resyncs and is needed for \
+            a failover",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -24,7 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 const PAGE: &str = "docs/guides/replace-node.md";
 
-/// So long the guide has people wait for the topics.
+/// The guide tells users to wait this long for topics to sync.
 const TOPICS: Duration = Duration::from_secs(10);
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -51,7 +52,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let filled = release.pod(&format!("{GROUP}-1"))?;
     Assertion::Placement.check(filled.node == SPARE.0, || format!("{} runs on {}", filled.name, filled.node))?;
     thread::sleep(TOPICS);
-    // Now a message counts only when the new broker has it.
+    // From now on, a message is acknowledged only after the new broker has replicated it.
     traffic.fault("kill -9 of the master")?;
     let master = faults::kill_leader(&release, GROUP)?;
     traffic.flows()?;
@@ -62,7 +63,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     world.restore_nodes()
 }
 
-/// Returns values with a volume on each node.
+/// Returns values with a local volume on each node.
 fn values(world: &World) -> Result<String> {
     let small = std::fs::read_to_string(manifest::small_values(&world.tools))?;
     let nodes = NODES.map(|(node, _)| format!("- name: {node}\n")).concat();

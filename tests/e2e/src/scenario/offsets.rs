@@ -18,7 +18,8 @@ use crate::rocketmq::topics::{self, New};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "offsets-replicated",
-    about: "controllers on 5.5.0: the revive offset of gRPC retries and a 2 MB offset table reach the replicas and survive a failover",
+    about: "controller mode on 5.5.0: the revive offset of gRPC retries and a 2 MB offset table are replicated and \
+            survive a failover",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -85,7 +86,7 @@ fn fill_table(cluster: &Cluster, master: &str) -> Result<Offsets> {
     let names: Vec<String> = (0..NAMES).map(|number| format!("large-{number:0NAME_LENGTH$}")).collect();
     let create = |name: &String| [New::topic(name, 1), New::consumers(name)];
     names.iter().flat_map(create).try_for_each(|new| new.send(cluster, master))?;
-    // Replicas fetch whole tables, so the last topic and group stand for all.
+    // Replicas fetch whole tables, so it is enough to wait for the last topic and consumer group.
     topics::create(cluster, GROUP, &create(&names[NAMES - 1]), REPLICATED)?;
     for topic in &names {
         names.iter().try_for_each(|consumers| New::position(topic, consumers).send(cluster, master))?;

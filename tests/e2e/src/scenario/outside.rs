@@ -1,4 +1,4 @@
-//! A client outside the cluster, which knows three node addresses, while nodes disappear with theirs.
+//! An external client that uses the three node addresses keeps working while nodes fail.
 
 use std::time::Duration;
 
@@ -17,7 +17,8 @@ use crate::world::NODES;
 
 pub const BY_NAME: Scenario = Scenario {
     name: "outside",
-    about: "a client outside, by names in its hosts file, while the leader's and then a follower's node disappear",
+    about: "an external client with hosts entries keeps working while the master's node and then a replica's node are \
+            disconnected",
     extent: Extent::All,
     tools: &[],
     run: by_name,
@@ -26,13 +27,13 @@ pub const BY_NAME: Scenario = Scenario {
 pub const WITH_CONTROLLERS: Scenario = BY_NAME
     .with_controllers(
         "master-outside",
-        "controllers on 5.5.0: a client outside, while the node of master and leading controller disappears, then another",
+        "controller mode on 5.5.0: `outside`, with the leader controller on the master's node",
     )
     .in_long_runs();
 
 pub const REBOOTED: Scenario = Scenario {
     name: "node-rebooted",
-    about: "the leader's and then a follower's node lose their power without a word; their Pods come back elsewhere",
+    about: "the master's node and then a replica's node lose power; their Pods restart with new addresses",
     extent: Extent::All,
     tools: &[],
     run: rebooted,
@@ -40,22 +41,23 @@ pub const REBOOTED: Scenario = Scenario {
 
 pub const REBOOTED_WITH_CONTROLLERS: Scenario = REBOOTED.with_controllers(
     "master-rebooted",
-    "controllers on 5.5.0: the node of master, leading controller and a name server loses its power, then another",
+    "controller mode on 5.5.0: the node of the master, the leader controller and a name server loses power, then \
+         another node",
 );
 
 pub const BY_ADDRESS: Scenario = Scenario {
     name: "outside-by-address",
-    about: "the same by node addresses: no hosts file, no CoreDNS change",
+    about: "`outside` with node addresses, without hosts entries or CoreDNS changes",
     extent: Extent::All,
     tools: &[FIVE],
     run: by_address,
 };
 
-/// The node ports of the name servers in examples/three-nodes.yaml and in a cluster by default.
+/// The first name server node port, in examples/three-nodes.yaml and by default.
 const BY_NAME_PORT: u16 = 29870;
 const BY_ADDRESS_PORT: u16 = 30001;
 
-/// Six retransmissions instead of fifteen.
+/// Six TCP retransmissions instead of fifteen.
 const GIVE_UP_EARLY: &str = "net.ipv4.tcp_retries2=6";
 
 fn by_name(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -63,14 +65,14 @@ fn by_name(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     nodes_disappear(release, &names(), CUT, MEND, measured)
 }
 
-/// Pods of a node that starts again have new addresses, and connections to the old ones hang: nobody says that they are
-/// dead. The kernel gives them up after 15 minutes; until then a server stays out of its group.
+/// After a reboot, Pods have new addresses, and connections to the old ones hang without a reset. The kernel times them
+/// out after 15 minutes, and until then a server cannot rejoin its group.
 fn rebooted(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     let release = stage.three_nodes(measured)?;
     nodes_disappear(release, &names(), lose_power, start_again, measured)
 }
 
-/// Brokers and name servers need not wait that long: here it is 25 s.
+/// Powers a node off, after reducing the TCP timeout of brokers and name servers to 25 s.
 fn lose_power(release: &Release, node: &str) -> Result<()> {
     for pod in release.pods("broker").iter().chain(&release.pods("namesrv")) {
         output(pod.host()?.command("sysctl").args(["-q", "-w", GIVE_UP_EARLY]))?;
@@ -78,7 +80,7 @@ fn lose_power(release: &Release, node: &str) -> Result<()> {
     release.world.lose_node(node)
 }
 
-/// Controllers are told to connect anew, as docs/modes.md advises.
+/// Powers a node on, and restarts the controllers so that they reconnect, as docs/modes.md advises.
 fn start_again(release: &Release, node: &str) -> Result<()> {
     release.world.return_node(node)?;
     if !release.pods("controller").is_empty() {
@@ -87,7 +89,7 @@ fn start_again(release: &Release, node: &str) -> Result<()> {
     Ok(())
 }
 
-/// A client of examples/three-nodes.yaml with the names of name servers and brokers in its hosts file.
+/// Returns an external client for examples/three-nodes.yaml, with the name servers and brokers in its hosts file.
 pub fn names() -> From {
     let hosts = (0..).zip(NODES).map(|(member, (_, address))| {
         format!("{address}\trocketmq-namesrv-{member}\n{address}\trocketmq-broker-{member}\n")
@@ -96,14 +98,14 @@ pub fn names() -> From {
 }
 
 fn by_address(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    // Both examples have the same node ports.
+    // This example uses the same node ports as the shared cluster.
     let release = stage.own("by-address", &["-f", "examples/by-address.yaml"], measured)?;
     let from = From::Outside { name_servers: name_servers("", BY_ADDRESS_PORT), hosts: String::new() };
     nodes_disappear(&release, &from, CUT, MEND, measured)?;
     stage.end(&release)
 }
 
-/// Name server i is given out at node i, with its own port, by name or by address.
+/// Returns the name server list. Name server `i` is exposed on node `i` with its own port, by name or by address.
 fn name_servers(prefix: &str, first_port: u16) -> String {
     let one = |(member, (_, address)): (u16, (&str, &str))| {
         let host = if prefix.is_empty() { address.to_owned() } else { format!("{prefix}{member}") };
@@ -112,10 +114,10 @@ fn name_servers(prefix: &str, first_port: u16) -> String {
     (0..).zip(NODES).map(one).collect::<Vec<_>>().join(";")
 }
 
-/// After 12 s without a report of its node a Pod is called not ready.
+/// Pods are marked unready after their node has sent no heartbeat for 12 s.
 const UNHEARD: Duration = Duration::from_mins(1);
 
-/// Something that is done to a node.
+/// An operation on a node.
 type Change = fn(&Release, &str) -> Result<()>;
 
 const CUT: Change = |release, node| release.world.cut_node(node);
@@ -142,7 +144,7 @@ fn nodes_disappear(release: &Release, from: &From, lose: Change, back: Change, m
         traffic.fault(&format!("{}, a follower's node, disappears", follower.node))?;
         lose(release, &follower.node)?;
         if !release.pods("controller").is_empty() {
-            // Two controllers are a majority only with the one that was away.
+            // The two remaining controllers form a quorum only with the one that has just returned.
             leading(release)?;
         }
         traffic.flows()?;
@@ -153,7 +155,7 @@ fn nodes_disappear(release: &Release, from: &From, lose: Change, back: Change, m
     traffic.fault(&format!("the API server no longer hears {}, the leader's node, which works on", leader.node))?;
     release.world.kubelet.set_silent(&leader.node, true);
     wait_for("Pods that are called not ready", UNHEARD, || Ok(leader.is_called_unready().then_some(())))?;
-    // The messages are read back by a client that has no connection yet.
+    // The messages are read back over new connections.
     traffic.settle(measured)?;
     release.world.kubelet.set_silent(&leader.node, false);
     Ok(())

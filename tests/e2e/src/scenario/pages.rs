@@ -1,4 +1,4 @@
-//! The commands that README and the guides show, typed into a shell as they stand.
+//! Runs the commands of the README and the guides verbatim.
 
 use std::sync::Arc;
 
@@ -15,10 +15,11 @@ use crate::report::measured::Measured;
 use crate::tools::Tool;
 use crate::world::World;
 
-/// README in every run: it is what people try first.
+/// Part of the default run, because users try the README first.
 pub const README: Scenario = Scenario {
     name: "readme",
-    about: "real nodes: the commands of README and of the GitOps guide, typed into a shell: a message on one node, a cluster on three",
+    about: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
+            on three",
     extent: Extent::Always,
     tools: &[FIVE, Tool::Helm, Tool::RealNodes],
     run: |stage, measured| {
@@ -29,7 +30,7 @@ pub const README: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "pages",
-    about: "the commands of the guides, typed into a shell: a cluster comes up, takes a message and a drain, and goes",
+    about: "the commands of the guides install a cluster, send a message, drain a node and remove the cluster",
     extent: Extent::All,
     tools: &[FIVE, Tool::Helm],
     run: |stage, measured| {
@@ -40,19 +41,19 @@ pub const SCENARIO: Scenario = Scenario {
     },
 };
 
-/// The guides in their order; those of one reader are about one cluster.
+/// The guides in order. The guides in one inner list share a cluster.
 const GUIDES: &[&[&str]] = &[
     &["docs/guides/bare-metal.md", "docs/guides/cannot-connect.md", "docs/guides/production.md"],
     &["docs/guides/air-gapped.md"],
 ];
 
-/// Stands before a block of commands that is typed.
+/// Marks a block of commands to run.
 const TYPED: &str = "<!-- runs -->";
-/// Stands before a block that another one repeats: Kubernetes is asked, and keeps nothing of it.
+/// Marks a block that another block repeats. It runs as a server-side dry run.
 const ASKED: &str = "<!-- runs: dry -->";
-/// Stands before the log of the smoke test.
+/// Marks the expected log of the smoke test.
 const PRINTED: &str = "<!-- prints: smoke-test -->";
-/// The namespace of everybody who names none.
+/// The namespace of commands that specify none.
 const NAMESPACE: &str = "default";
 
 /// Creates the parts of Argo CD that the guide patches: its repo server, without Pods, with the volumes that plugins mount.
@@ -70,7 +71,7 @@ spec:
       volumes: [{name: var-files, emptyDir: {}}, {name: plugins, emptyDir: {}}]
 END";
 
-/// Types what these pages show, one after the other, at a desk of its own.
+/// Runs the commands of these pages in order, in a new shell.
 fn read_by(stage: &mut Stage, measured: &mut Measured, name: &str, pages: &[&str]) -> Result<()> {
     stage.spend()?;
     let project = &stage.world.tools.project;
@@ -94,11 +95,11 @@ fn read_by(stage: &mut Stage, measured: &mut Measured, name: &str, pages: &[&str
         }
         measured.notes.push(format!("{page}: {} commands", commands.len()));
     }
-    // The next reader has a new Kubernetes cluster.
+    // The next list of pages expects an empty cluster.
     desk.typed("kubectl delete statefulsets,deployments,jobs,pvc --all", 0).map(drop)
 }
 
-/// Types one line, and does beside it what its page asks for.
+/// Runs one command, with the manual steps that its page describes.
 fn typed(world: &Arc<World>, desk: &Desk, command: &str) -> Result<()> {
     let values = desk.folder.join("values.yaml");
     if command.contains("kubectl apply") && values.is_file() {
@@ -120,7 +121,7 @@ fn typed(world: &Arc<World>, desk: &Desk, command: &str) -> Result<()> {
     message_is_read(world, &log)
 }
 
-/// The smoke test has logged what README shows, but for the names that are new each time.
+/// Checks that the smoke test's log matches the README, except for generated names.
 fn message_is_read(world: &World, log: &str) -> Result<()> {
     let readme = std::fs::read_to_string(world.tools.project.join("README.md"))?;
     let shown = blocks(&readme, PRINTED).concat().join("\n");
@@ -128,12 +129,12 @@ fn message_is_read(world: &World, log: &str) -> Result<()> {
     Ok(())
 }
 
-/// Names that RocketMQ and Kubernetes make up are longer than any word.
+/// Masks the names that RocketMQ and Kubernetes generate, which are longer than any word.
 fn without_names(log: &str) -> Vec<&str> {
     log.split_whitespace().map(|word| if word.len() > 20 { "…" } else { word }).collect()
 }
 
-/// Returns the lines of each block of code behind this mark.
+/// Returns the lines of each code block that follows this marker.
 fn blocks(text: &str, mark: &str) -> Vec<Vec<String>> {
     let after = text.split(mark).skip(1).filter_map(|rest| rest.split("```").nth(1));
     after

@@ -22,7 +22,8 @@ use crate::report::measured::Measured;
 
 pub const FROM_NAME_SERVER: Scenario = Scenario {
     name: "master-partitioned",
-    about: "controllers on 5.5.0: the master reaches neither its replicas nor its first name server: no early election, nothing is lost",
+    about: "controller mode on 5.5.0: the master is partitioned from its replicas and first name server; no early \
+            election, no lost message",
     extent: Extent::All,
     tools: &[FIVE],
     run: from_name_server,
@@ -30,19 +31,21 @@ pub const FROM_NAME_SERVER: Scenario = Scenario {
 
 pub const BRIEFLY: Scenario = Scenario {
     name: "node-cut-briefly",
-    about: "controllers on 5.5.0: the node of the master and the leading controller is cut off for 4 to 5 s: nothing is lost",
+    about: "controller mode on 5.5.0: the node of the master and the leader controller is disconnected for 4 to 5 s; \
+            no message is lost",
     run: briefly,
     ..FROM_NAME_SERVER
 };
 
 pub const UNTIL_FAILOVER: Scenario = Scenario {
     name: "master-returns",
-    about: "controllers on 5.5.0: the master is cut off with a producer, and returns just after the failover: nothing is lost",
+    about: "controller mode on 5.5.0: the master is isolated with a producer, and returns just after the failover; no \
+            message is lost",
     run: until_failover,
     ..FROM_NAME_SERVER
 };
 
-/// Longer than replicas wait for a silent master, shorter than controllers do.
+/// Longer than the replicas' timeout for an unresponsive master, shorter than the controllers'.
 const EARLY: Duration = Duration::from_secs(8);
 
 /// Replicas give up on a master after 3 to 4 s; replication connections close after 5 s.
@@ -104,7 +107,7 @@ fn until_failover(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
 /// Two client Pods, one on each side of a partition.
 struct Clients<'a> {
     release: &'a Release,
-    /// Loses the isolated Pods, and follows a failover within a second.
+    /// Cannot reach the isolated Pods, and follows a failover within a second.
     remote: Traffic<'a>,
     /// Stays connected to the old master, and keeps its route for up to 30 s.
     local: Traffic<'a>,
@@ -145,7 +148,7 @@ impl<'a> Clients<'a> {
         assertion::all(audits.chain([injected])).context(name.to_owned())
     }
 
-    /// Cuts some Pods off from the other Pods and from the remote client, for as long as `meanwhile` runs.
+    /// Partitions some Pods from the other Pods and from the remote client, while `meanwhile` runs.
     fn isolate(&self, is_isolated: impl Fn(&Entry) -> bool, meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
         let servers = ["broker", "controller", "namesrv"].into_iter().flat_map(|part| self.release.pods(part));
         let (isolated, others): (Vec<_>, Vec<_>) = servers.partition(|pod| is_isolated(pod));

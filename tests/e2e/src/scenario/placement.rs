@@ -1,4 +1,4 @@
-//! Where brokers run: one on each node, with its volume; what has no node waits, and says why.
+//! Broker scheduling: one broker per node, Pending Pods if there are too few nodes, and node drains.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ use crate::world::{NODES, World};
 
 pub const TOO_MANY: Scenario = Scenario {
     name: "five-members",
-    about: "five members on three nodes: rmq warns of two Pods, and the scheduler leaves just two waiting",
+    about: "five brokers on three nodes: rmq warns about two Pods, and exactly two stay Pending",
     extent: Extent::All,
     tools: &[],
     run: too_many,
@@ -25,13 +25,13 @@ pub const TOO_MANY: Scenario = Scenario {
 
 pub const DRAIN: Scenario = Scenario {
     name: "drain",
-    about: "kubectl drain takes one node, and the disruption budget keeps it from taking a second",
+    about: "kubectl drain evicts one node's Pods, and the PodDisruptionBudget blocks the drain of a second node",
     extent: Extent::All,
     tools: &[],
     run: drain,
 };
 
-/// Checks that member i runs on node i, as its volume and its address do.
+/// Checks that broker `i` runs on node `i`, which has its volume and its advertised address.
 pub fn pinned(release: &Release) -> Result<()> {
     for (member, (node, _)) in NODES.iter().enumerate() {
         let pod = release.pod(&format!("{GROUP}-{member}"))?;
@@ -58,7 +58,7 @@ fn too_many(stage: &mut Stage, _: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Returns what the scheduler says of each broker that has no node.
+/// Returns the scheduler's message for each unscheduled broker.
 pub fn reasons_to_wait(release: &Release) -> Result<Vec<String>> {
     let pods = release.world.client().list("v1", "Pod", Some(&release.namespace))?;
     let brokers =
@@ -98,7 +98,7 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     pinned(release)
 }
 
-/// Empties a node as an administrator does.
+/// Runs `kubectl drain` on a node.
 pub fn kubectl_drain(world: &World, node: &str, timeout: &str) -> Result<()> {
     let mut kubectl = world.kubectl();
     kubectl.args(["drain", node, "--delete-emptydir-data", &format!("--timeout={timeout}")]);

@@ -1,4 +1,4 @@
-//! Clients that know the proxies alone: no broker has a port outside.
+//! Clients that connect only through proxies. No broker is exposed externally.
 
 use std::time::Duration;
 
@@ -18,7 +18,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "proxies",
-    about: "gRPC and older clients through proxies, inside and outside, and again after the master and a proxy were killed",
+    about: "gRPC and remoting clients work through proxies, in-cluster and externally, also after the master and a \
+            proxy are killed",
     extent: Extent::All,
     tools: &[FIVE, Tool::Clients],
     run,
@@ -46,7 +47,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Waits until both proxies of an example are of use.
+/// Waits until both proxies are ready.
 pub(super) fn ready(release: &Release) -> Result<()> {
     let ready = wait_for("two proxies that are ready", READY, || {
         Ok((release.pods("proxy").iter().filter(|pod| pod.view().is_ready).count() == 2).then_some(()))
@@ -56,7 +57,7 @@ pub(super) fn ready(release: &Release) -> Result<()> {
 
 fn arrive(release: &Release, run: &'static str, languages: &[&str]) -> Result<()> {
     let printed = Printed { release, example: "proxies", hosts: String::new(), run, account: None, authority: None };
-    // More programs at once take the cores from the brokers, and answers come too late.
+    // More parallel clients would starve the brokers of CPU and cause timeouts.
     languages.chunks(2).try_for_each(|few| {
         let runs = POSITIONS.into_iter().flat_map(|from| few.iter().map(move |language| (*language, from)));
         let arrived = together::each(runs, |(language, from)| printed.arrives(language, from, TOPIC));

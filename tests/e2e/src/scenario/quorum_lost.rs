@@ -1,4 +1,4 @@
-//! Two of three members are gone: the group refuses, and loses nothing.
+//! Two of three brokers are down: the group rejects writes, and loses no message.
 
 use std::time::Duration;
 
@@ -13,13 +13,13 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "quorum-lost",
-    about: "two of three members are down: no message is acknowledged, none is lost, sending goes on when they are back",
+    about: "two of three brokers are down: no message is acknowledged or lost, and sending resumes when they return",
     extent: Extent::All,
     tools: &[],
     run,
 };
 
-/// How long a leader may still answer for messages that its followers had taken.
+/// How long the master may still acknowledge messages that were already replicated.
 const ECHO: Duration = Duration::from_secs(5);
 
 const WITHOUT_QUORUM: Duration = Duration::from_secs(15);

@@ -1,4 +1,4 @@
-//! The guide docs/guides/renew.md, command by command, while clients go on that sign and speak TLS.
+//! Runs the commands of docs/guides/renew.md while clients with ACL and TLS keep running.
 
 use std::fs;
 use std::sync::Arc;
@@ -23,13 +23,14 @@ use crate::world::World;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "renewed",
-    about: "docs/guides/renew.md under load: the certificate, its authority, an account and the administrator; nobody is locked out",
+    about: "docs/guides/renew.md under load: the certificate, the CA, an ACL user and the administrator are rotated \
+            without an outage",
     extent: Extent::All,
     tools: &[FIVE],
     run,
 };
 
-/// Name and password, as the guide has them.
+/// The ACL user name and password, as in the guide.
 const OLD: [&str; 2] = ["orders", "0rders"];
 const NEW: [&str; 2] = ["orders-2", "NEW-PASSWORD"];
 const KNOWN: Duration = Duration::from_mins(1);
@@ -89,7 +90,7 @@ fn working(client: Traffic) -> Result<Traffic> {
     client.begin()
 }
 
-/// Somebody with a folder of values and certificates.
+/// A user who follows the guide, with a directory of values and certificates.
 struct Reader<'a> {
     world: &'a Arc<World>,
     guide: Guide<'a>,
@@ -101,7 +102,7 @@ impl Reader<'_> {
         fs::write(self.guide.desk.folder.join(name), text).with_context(|| format!("cannot write {name}"))
     }
 
-    /// Writes values with these accounts.
+    /// Writes a values file with these ACL users.
     fn accounts(&self, administrator: &str, users: &[&str]) -> Result<()> {
         let rules = json!([{"topic": "*"}, {"group": "*", "allow": "sub"}]);
         let user = |name: &&str| json!({"name": name, "secret": format!("{name}-account"), "rules": rules});

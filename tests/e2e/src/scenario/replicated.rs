@@ -1,5 +1,4 @@
-//! A master with replicas that nobody puts in its place: while it is down, its messages can be read, and it comes back with
-//! all of them.
+//! `replicated` mode has no failover. While the master is down, replicas serve reads, and it returns with all messages.
 
 use std::time::Duration;
 
@@ -16,7 +15,8 @@ use crate::rocketmq::audit::audit;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "replicated",
-    about: "replicated.yaml on 5.5.0: without its master a group is read, and without replicas every send fails",
+    about: "replicated.yaml on 5.5.0: a group serves reads without its master, and rejects every send without its \
+            replicas",
     extent: Extent::All,
     tools: &[FIVE],
     run,

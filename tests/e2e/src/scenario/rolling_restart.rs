@@ -1,4 +1,4 @@
-//! Every server is restarted, one after the other, as an upgrade does it.
+//! A rolling restart of every server, as in an upgrade.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "rolling-restart",
-    about: "kubectl rollout restart of every server: each ends by SIGTERM, one at a time, and nothing is lost",
+    about: "kubectl rollout restart of every server: they exit on SIGTERM one at a time, and no message is lost",
     extent: Extent::All,
     tools: &[],
     run,
@@ -24,7 +24,8 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "masters-rolled",
-    "controllers on 5.5.0: every server restarts under load, as Kubernetes before 1.37 does it; a missing one is waited for",
+    "controller mode on 5.5.0: a rolling restart under load, as on Kubernetes before 1.37; it waits for a broker \
+         that is down",
 );
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -55,7 +56,8 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     measured.notes.push(text);
     let left = release.pods("broker").into_iter().filter(|pod| before.contains(&pod.uid)).count();
     Assertion::Ready.check(left == 0, || format!("{left} brokers were not restarted"))?;
-    // RocketMQ 5.5.0 leaves the file when a message comes in while it ends. The next start then looks at the last files again.
+    // RocketMQ 5.5.0 leaves the `abort` file if a message arrives during shutdown. The next start then rechecks the
+    // last files.
     let may_abort = is_five;
     for uid in &before {
         let ended = world.kubelet.ended(uid);
@@ -65,7 +67,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     traffic.settle(measured)
 }
 
-/// Whoever restarts the brokers as docs/modes.md says stops none while another is down, and sending goes on.
+/// Checks that the restart procedure of docs/modes.md blocks while a broker is down, and that sending continues.
 fn one_is_down(release: &Release, traffic: &mut Traffic) -> Result<()> {
     let missing = release.pod(&format!("{GROUP}-0"))?;
     traffic.fault(&format!("{} is down, and a restart waits for it", missing.name))?;

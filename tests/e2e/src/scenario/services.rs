@@ -1,4 +1,4 @@
-//! Services that lead to one Pod.
+//! Checks the per-Pod Services.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,9 +10,10 @@ use crate::release::Release;
 
 const PUBLISHED: Duration = Duration::from_secs(20);
 
-/// Each Service that bears the name of a Pod leads to that Pod, and to no other.
+/// Checks that each `NodePort` Service named after a Pod has that Pod as its only endpoint.
 ///
-/// One that leads to the whole group works too, only slowly: who is sent to the wrong broker is refused, and tries again.
+/// Sending alone would not detect a Service that selects the whole group: clients retry after reaching the wrong
+/// broker.
 pub fn lead_home(release: &Release) -> Result<()> {
     let is_open = |object: &&serde_json::Value| object["kind"] == "Service" && object["spec"]["type"] == "NodePort";
     let names = release.objects.iter().filter(is_open).filter_map(|object| object["metadata"]["name"].as_str());
@@ -28,7 +29,7 @@ pub fn lead_home(release: &Release) -> Result<()> {
     Ok(())
 }
 
-/// Returns the addresses behind a Service.
+/// Returns the endpoint addresses of a Service.
 fn behind(release: &Release, service: &str) -> Result<BTreeSet<String>> {
     let slices = release.world.client().list("discovery.k8s.io/v1", "EndpointSlice", Some(&release.namespace))?;
     let own = slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);

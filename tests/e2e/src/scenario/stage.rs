@@ -1,4 +1,4 @@
-//! Where scenarios take place: the world and its shared cluster.
+//! The context of all scenarios: the testbed and the shared RocketMQ cluster.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -17,44 +17,43 @@ use crate::report::measured::{Measured, Seconds};
 use crate::tools::Tools;
 use crate::world::World;
 
-/// The values of the shared cluster: volumes are local, so that a broker shares its node with its address (RMQ501).
+/// The values of the shared cluster. Local volumes keep each broker on the node whose address it advertises (RMQ501).
 pub const THREE_NODES: &[&str] = &["-f", "examples/three-nodes.yaml", "--set", "broker.persistence.type=local"];
 
-/// The same with controllers on RocketMQ 5, which has no exporter.
+/// Additional values for controller mode on RocketMQ 5, which has no exporter.
 pub const WITH_CONTROLLERS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null"];
 
-/// The broker group of every cluster with one group.
+/// The name of the first broker group.
 pub const GROUP: &str = "rocketmq-broker";
 
-/// How long a cluster may take until it takes messages. A single one needs 20 s; many share two cores here.
+/// The time for a cluster to become writable. One cluster needs 20 s, but several may share two cores.
 const BOOT: Duration = Duration::from_mins(4);
 
-/// The cluster that scenarios have in common.
+/// The RocketMQ cluster that scenarios reuse.
 struct Shared {
     release: Release,
     is_five: bool,
 }
 
-/// The place of all scenarios of a run.
+/// The state that the scenarios of a run share.
 pub struct Stage {
-    /// The world.
     pub world: Arc<World>,
     shared: Option<Shared>,
-    /// True when the shared cluster is one with controllers, on RocketMQ 5.
+    /// Whether the current scenario needs the shared cluster in controller mode, on RocketMQ 5.
     pub shares_five: bool,
-    /// What the call gives to scenarios that are named.
+    /// The inputs from the command line.
     pub given: Given,
-    /// Where the logs of a failed scenario are kept.
+    /// The directory for the logs of failed scenarios.
     keep_logs: PathBuf,
 }
 
 impl Stage {
-    /// Takes a world and the files of the call; logs of failed scenarios are copied to `keep_logs`.
+    /// Creates a harness that copies the logs of failed scenarios to `failure_logs`.
     pub fn new(world: World, given: Given, keep_logs: PathBuf) -> Self {
         Self { world: Arc::new(world), shared: None, shares_five: false, given, keep_logs }
     }
 
-    /// Returns the shared cluster of examples/three-nodes.yaml, whole: booted at the first call.
+    /// Returns the shared cluster (examples/three-nodes.yaml) once it is healthy, and installs it if necessary.
     pub fn three_nodes(&mut self, measured: &mut Measured) -> Result<&Release> {
         let is_five = self.shares_five;
         if self.shared.as_ref().is_some_and(|shared| shared.is_five != is_five) {
@@ -75,7 +74,7 @@ impl Stage {
         Ok(release)
     }
 
-    /// Installs a cluster with one group for one scenario, instead of the shared one, and waits until it is there.
+    /// Replaces the shared cluster with a single-group cluster for one scenario, and waits until it is ready.
     pub fn own(&mut self, namespace: &str, arguments: &[&str], measured: &mut Measured) -> Result<Release> {
         self.spend()?;
         let release = Assertion::ApiServer.holds_if(Release::install(&self.world, namespace, arguments))?;
@@ -83,12 +82,12 @@ impl Stage {
         Ok(release)
     }
 
-    /// Ends such a cluster.
+    /// Deletes a release with its namespace.
     pub fn end(&self, release: &Release) -> Result<()> {
         self.world.delete_namespace(&release.namespace)
     }
 
-    /// Ends the shared cluster, so that the next scenario that wants one gets a new one.
+    /// Deletes the shared cluster. The next scenario that needs it installs a new one.
     pub fn spend(&mut self) -> Result<()> {
         match self.shared.take() {
             Some(shared) => self.world.delete_namespace(&shared.release.namespace),
@@ -96,12 +95,12 @@ impl Stage {
         }
     }
 
-    /// Fails when a part of the world has broken.
+    /// Fails if a component of the testbed has failed.
     pub fn check(&self) -> Result<()> {
         Assertion::Kubelet.holds_if(self.world.check())
     }
 
-    /// Notes what the kubelet saw during a scenario.
+    /// Records the kubelet's events and memory measurements for a scenario.
     pub fn note(&self, measured: &mut Measured) {
         measured.notes.extend(self.world.kubelet.take_notes());
         for ended in self.world.kubelet.take_history().into_iter().filter(|ended| ended.peak_memory > 0) {
@@ -114,7 +113,7 @@ impl Stage {
         }
     }
 
-    /// After a failure: keeps the logs and gives the shared cluster up, whatever state it is in.
+    /// Saves the logs of a failed scenario, restores the nodes and deletes all test namespaces.
     pub fn abandon(&mut self, scenario: &str) {
         evidence::tell(&self.world);
         evidence::keep(&self.world, &self.keep_logs.join(scenario));
@@ -128,12 +127,12 @@ impl Stage {
     }
 }
 
-/// Waits until a cluster with one group is there, and notes how long it took.
+/// Waits until a cluster with one group of three brokers is ready, and records the startup time.
 pub fn boot(release: &Release, measured: &mut Measured) -> Result<()> {
     boot_groups(release, &[GROUP], 3, measured)
 }
 
-/// Waits until each group has this many members and a leader, and all Pods are ready.
+/// Waits until each group has `members` brokers including a master, and all Pods are ready.
 pub fn boot_groups(release: &Release, groups: &[&str], members: usize, measured: &mut Measured) -> Result<()> {
     let brokers = groups.len() * members;
     let running = wait_for("running name servers and brokers", BOOT, || {

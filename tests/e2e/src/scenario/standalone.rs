@@ -1,4 +1,4 @@
-//! A broker without copies: when its machine has power again, what it acknowledged is there.
+//! A broker without replicas loses power. Only messages that were not yet flushed are lost.
 
 use std::time::Duration;
 
@@ -22,16 +22,17 @@ use crate::tools::Tool;
 const MESSAGES: u32 = 600;
 const OTHER: &str = "rocketmq-broker-g1";
 
-/// After the load come single messages, too few to fill the pages for which RocketMQ waits by default.
+/// After the load, messages trickle in too slowly to fill the pages that RocketMQ waits for before a flush by default.
 const SINGLE: Duration = Duration::from_millis(200);
 const QUIET: Duration = Duration::from_secs(3);
 
-/// Half a second is promised, and two busy cores get more.
+/// The documented flush window is 500 ms. Two busy cores get more time.
 const UNFLUSHED: u64 = 1_500;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "standalone",
-    about: "standalone.yaml on 5.5.0: a broker's machine loses its power, and only messages of the last moment are gone",
+    about: "standalone.yaml on 5.5.0: a broker's machine loses power, and only the most recent, unflushed messages are \
+            lost",
     extent: Extent::All,
     tools: &[Tool::RocketMq("5.5.0")],
     run,
@@ -57,7 +58,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     disk.lose_power(broker.view().volumes.get("store").context("a broker without a store")?)?;
     let sent = traffic.driver().stop_producing(traffic.topic())?;
     broker.release();
-    // Meanwhile the other one is stopped as Kubernetes does it.
+    // Meanwhile, stop the other broker gracefully.
     let other = release.pod(&format!("{OTHER}-0"))?;
     faults::stop_and_await_successor(&release, &other, measured)?;
     faults::whole(&release, GROUP, 1)?;

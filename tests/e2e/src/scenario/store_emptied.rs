@@ -1,4 +1,4 @@
-//! One member comes back with an empty disk and is filled by the others.
+//! A broker restarts with an empty disk and resyncs from its group.
 
 use std::path::Path;
 
@@ -13,7 +13,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "store-emptied",
-    about: "one member comes back with an empty store: the others fill it, then it can be one of the two that are left",
+    about: "a broker restarts with an empty store, resyncs, and is then needed for the quorum",
     extent: Extent::All,
     tools: &[],
     run,
@@ -21,7 +21,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "replica-emptied",
-    "controllers on 5.5.0: a member comes back with an empty store, is filled, and is needed",
+    "controller mode on 5.5.0: a broker restarts with an empty store, resyncs, and is then needed for a failover",
 );
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -41,9 +41,9 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     traffic.flows()?;
     faults::whole(release, GROUP, 3)?;
     faults::caught_up(release, GROUP)?;
-    // Topics come another way than messages, every ten seconds.
+    // Topics are synced separately from messages, every ten seconds.
     traffic.topic_is_known(GROUP)?;
-    // Now the refilled member is needed for every majority: a message counts only when it has it.
+    // After this kill, every quorum includes the resynced broker, so each acknowledgement depends on it.
     let (next, other) = faults::leader(release, GROUP)?;
     traffic.fault(&format!("kill -9 {} with one refilled member left", other.name))?;
     other.hold();
@@ -55,7 +55,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     traffic.settle(measured)
 }
 
-/// Removes everything in a folder.
+/// Removes all entries of a directory.
 pub fn empty(folder: &Path) -> Result<()> {
     for entry in std::fs::read_dir(folder)? {
         let path = entry?.path();

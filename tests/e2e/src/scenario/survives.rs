@@ -1,4 +1,4 @@
-//! What `rmq survives` says of a loss, held against the loss itself.
+//! Compares the predictions of `rmq survives` with real failures.
 
 use std::process::Command;
 use std::sync::Arc;
@@ -22,13 +22,13 @@ use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "survives",
-    about: "what rmq survives says of 24 pairs of cluster and loss is what comes of them: sending, pauses, messages",
+    about: "rmq survives correctly predicts availability, pauses and message loss for 24 pairs of cluster and failure",
     extent: Extent::All,
     tools: &[FIVE, Tool::Helm],
     run,
 };
 
-/// A cluster with one group, and what it loses one after the other.
+/// A single-group cluster, and the failures to inject in order.
 struct Case {
     name: &'static str,
     author: Author,
@@ -36,11 +36,11 @@ struct Case {
     losses: &'static [Loss],
 }
 
-/// Who has written the manifests.
+/// The source of the manifests.
 enum Author {
-    /// `rmq`, from these arguments.
+    /// `rmq render` with these arguments.
     Rmq(&'static [&'static str]),
-    /// A chart in the style of the original one. Its brokers may share a node, and here they do.
+    /// A chart in the style of the original one. It allows brokers to share a node, and here they do.
     Chart,
     /// The same chart after `rmq post-render --harden`.
     HardenedChart,
@@ -48,7 +48,7 @@ enum Author {
 
 use Author::{Chart, HardenedChart, Rmq};
 
-/// What is lost, by what it does at that moment.
+/// The Pods or nodes that fail, identified by their current role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Loss {
     Master,
@@ -88,7 +88,7 @@ const CASES: &[Case] = &[
         name: "controller, one copy",
         author: Rmq(&["-f", "examples/minimal.yaml", "--set", "broker.acknowledge=oneCopy"]),
         members: 3,
-        // Without a replica as well, it depends on whom the controllers have chosen.
+        // If a replica fails too, the outcome depends on which broker the controllers elect.
         losses: &[Master, NodeOfMaster],
     },
     Case {
@@ -119,7 +119,7 @@ const CASES: &[Case] = &[
     Case { name: "the same, hardened", author: HardenedChart, members: 3, losses: &[Master, NodeOfMaster] },
 ];
 
-/// What `rmq survives -o json` says, as far as it is held against a cluster.
+/// The fields of `rmq survives -o json` that this scenario verifies.
 #[derive(Debug, Deserialize)]
 struct Said {
     sending: String,
@@ -129,9 +129,9 @@ struct Said {
     loss_causes: Vec<String>,
 }
 
-/// Two cores are slower than the machines for which the pauses hold.
+/// Extra time, because two cores are slower than the machines that the predicted pauses assume.
 const SLOW: Duration = Duration::from_secs(10);
-/// How long a master may still answer for messages that its replicas had taken.
+/// How long the master may still acknowledge messages that were already replicated.
 const ECHO: Duration = Duration::from_secs(5);
 const STOPPED: Duration = Duration::from_secs(25);
 
@@ -140,7 +140,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     for (number, case) in CASES.iter().enumerate() {
         let (release, described) = case.install(&stage.world, &format!("survives-{number}"))?;
         boot_groups(&release, &[GROUP], case.members, measured)?;
-        // Those that a chart was to put on one node are there.
+        // The chart's brokers are now scheduled on one node, so the other nodes can be uncordoned.
         stage.world.restore_nodes()?;
         for loss in case.losses {
             let came = hold(&release, &described, case, *loss);
@@ -154,7 +154,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
 }
 
 impl Case {
-    /// Applies it, and returns with which arguments `rmq` reads of it.
+    /// Installs the cluster. Also returns the arguments that describe it to `rmq survives`.
     fn install(&self, world: &Arc<World>, namespace: &str) -> Result<(Release, Vec<String>)> {
         if let Rmq(arguments) = self.author {
             let release = Assertion::ApiServer.holds_if(Release::install(world, namespace, arguments))?;
@@ -176,13 +176,13 @@ impl Case {
     }
 }
 
-/// Takes something away, and fails unless that costs what `rmq` says.
+/// Injects a failure, and fails unless the outcome matches the prediction.
 fn hold(release: &Release, described: &[String], case: &Case, loss: Loss) -> Result<String> {
     faults::whole(release, GROUP, case.members)?;
     let away = Lost::of(release, loss)?;
     let said = said(&release.world, described, &away.names())?;
     let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    // The traffic itself is asked below.
+    // The predicted pause is checked below.
     traffic.longest_gap = Duration::from_mins(5);
     traffic.flows()?;
     traffic.fault(&format!("{}: {} away", case.name, away.names().join(" and ")))?;
@@ -209,7 +209,7 @@ fn hold(release: &Release, described: &[String], case: &Case, loss: Loss) -> Res
     Ok(format!("{} without {loss:?}: sending {}, messages {}, as said", case.name, said.sending, said.messages))
 }
 
-/// Pods that end and stay away, or nodes without a network.
+/// The Pods to keep down, or the nodes to disconnect.
 enum Lost {
     Pods(Vec<Arc<Entry>>),
     Nodes(Vec<String>),
@@ -261,7 +261,7 @@ impl Lost {
     }
 }
 
-/// Asks `rmq` itself; it ends with 1 where something stops.
+/// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
 fn said(world: &World, described: &[String], names: &[String]) -> Result<Said> {
     let mut rmq = Command::new(&world.tools.rmq);
     rmq.current_dir(&world.tools.project).args(["survives", "-q", "-o", "json", "--without", &names.join(",")]);

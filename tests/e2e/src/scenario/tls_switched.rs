@@ -1,4 +1,4 @@
-//! A running cluster is switched to TLS, in the steps of docs/tls.md.
+//! Enables TLS on a running cluster, following docs/tls.md.
 
 use anyhow::Result;
 
@@ -13,7 +13,8 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "tls-switched",
-    about: "a running cluster is switched to TLS step by step: its clients go on until the last step, and nothing is lost",
+    about: "TLS is enabled step by step on a running cluster: plaintext clients work until the last step, and no \
+            message is lost",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -36,7 +37,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Applies a mode, and waits until every server has it.
+/// Applies a TLS mode and waits for the rollouts.
 fn switch(release: &Release, mode: &str) -> Result<Release> {
     let setting = format!("tls.enabled=true,tls.secret={CERTIFICATE},tls.mode={mode}");
     let changed = Assertion::ApiServer.holds_if(release.changed(&["--set", &setting]))?;

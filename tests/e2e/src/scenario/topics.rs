@@ -1,4 +1,4 @@
-//! The Job that makes the topics of the values.
+//! Tests the Job that creates the topics declared in the values.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -17,7 +17,8 @@ use crate::rocketmq::{ledger, topics};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "topics",
-    about: "topics of the values reach a broker that was away, a master elected meanwhile and a new group; queues stay",
+    about: "declared topics reach a broker that was down, a newly elected master and a new group; queue counts never \
+            shrink",
     extent: Extent::All,
     tools: &[FIVE],
     run,
@@ -51,7 +52,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&grown)
 }
 
-/// Waits until every broker knows the topics of the values.
+/// Waits until the topics Job has created the declared topics on every broker.
 pub(super) fn made(release: &Release) -> Result<()> {
     let (succeeded, log) = Assertion::TopicSynced.holds_if(release.topics_are_made())?;
     log.lines().for_each(say);

@@ -1,4 +1,4 @@
-//! A client that sends and reads while something is done to the cluster.
+//! A client that produces and consumes while faults are injected.
 
 use std::os::unix::fs::chown;
 use std::path::{Path, PathBuf};
@@ -23,57 +23,56 @@ use crate::rocketmq::ledger::gaps::{Fault, gaps, longest};
 use crate::rocketmq::ledger::{self};
 use crate::rocketmq::topics::{self, New};
 
-/// How many messages are acknowledged before and after every fault, at least.
+/// The minimum number of acknowledged messages before and after each fault.
 pub const ENOUGH: u64 = 500;
 
-/// The longest time without an acknowledgement that is allowed.
+/// The longest allowed interval without an acknowledgement.
 pub const LONGEST_GAP: Duration = Duration::from_mins(1);
 
-/// The same for a client outside whose leader disappears with its node: mostly 12 s, but 48 and 59 s have been seen.
+/// The limit for an external client when the master's node fails. The gap is usually 12 s, but has reached 59 s.
 pub const LONGEST_GAP_OUTSIDE: Duration = Duration::from_secs(90);
 
-/// So long may enough messages take: eight a second. Servers that start take much of two cores.
+/// The time for [`MIN_MESSAGES`]: eight messages per second. Starting servers use most of the two cores.
 const SLOWEST: Duration = Duration::from_mins(1);
 
-/// About 150 messages a second: enough to notice, little enough for two cores.
+/// About 150 messages per second: enough to detect a loss, and light enough for two cores.
 const PAUSE: Duration = Duration::from_millis(5);
 
-/// How often the client asks for routes, as the programs of `rmq client` do. The library's default is 30 s; a gap is then
-/// longer by up to 29 s.
+/// The route refresh interval of the sample clients. The library's default of 30 s makes gaps up to 29 s longer.
 const POLL: Duration = Duration::from_secs(1);
 const POLL_OF_LIBRARY: Duration = Duration::from_secs(30);
 
 const TOPIC_KNOWN: Duration = Duration::from_mins(1);
-/// A new leader may still build its queues, and a consumer asks for routes from time to time.
+/// A new master may still be rebuilding its consume queues, and consumers refresh routes only periodically.
 const PATIENCE: Duration = Duration::from_mins(1);
 
 /// A master that accepts messages makes them readable within this time.
 const DISPATCHED: Duration = Duration::from_secs(10);
 
-/// From where a client comes.
+/// The network location and settings of a client.
 #[derive(Clone, Debug)]
 pub enum From {
-    /// A Pod of the cluster's namespace.
+    /// A Pod in the release's namespace.
     Inside,
-    /// The same as an application that is there already: with an account, or an empty name, and with the settings of the library.
+    /// An existing in-cluster application with the library's default settings.
     Old {
         /// `host:port;host:port`.
         name_servers: String,
-        /// Name and password.
+        /// The ACL user name and password. An empty name disables authentication.
         account: [&'static str; 2],
     },
-    /// A Pod of the cluster's namespace, with an account and over TLS.
+    /// A Pod in the release's namespace, with ACL and TLS.
     Signed {
-        /// Name and password.
+        /// The ACL user name and password.
         account: [&'static str; 2],
-        /// The certificates of the authorities that it trusts.
+        /// The trusted CA certificates.
         authorities: String,
     },
-    /// The network outside, with these lines in its hosts file.
+    /// A client on the external network.
     Outside {
         /// `host:port;host:port`.
         name_servers: String,
-        /// `address name`, one a line.
+        /// Lines for /etc/hosts.
         hosts: String,
     },
 }
@@ -85,41 +84,41 @@ impl From {
     }
 }
 
-/// A client at work.
+/// A running test client with its topic.
 pub struct Traffic<'a> {
     release: &'a Release,
     driver: Driver,
     topic: String,
-    /// The longest time without an acknowledgement that is allowed to it.
+    /// The longest allowed interval without an acknowledgement.
     pub longest_gap: Duration,
     /// How many acknowledged messages may be lost.
     pub may_lose: usize,
     faults: Vec<Fault>,
-    /// What a group of brokers must know at the end.
+    /// A broker group and a consumer offset that it must still have at the end.
     kept: Option<(String, New)>,
-    /// Its network, for a client inside.
+    /// The network endpoint of an in-cluster client.
     host: Option<Arc<Host>>,
 }
 
 impl<'a> Traffic<'a> {
-    /// Creates a topic on a group and begins to send to it and to read from it.
+    /// Creates a topic on a broker group, and starts producing and consuming.
     pub fn start(release: &'a Release, group: &str, from: &From) -> Result<Self> {
         Self::connect(release, group, from)?.begin()
     }
 
-    /// Begins to send and to read.
+    /// Starts producing and consuming.
     pub fn begin(self) -> Result<Self> {
         self.driver.consume(&self.topic, &readers(&self.topic))?;
         self.driver.produce(&self.topic, PAUSE, None)?;
         Ok(self)
     }
 
-    /// Creates a topic and starts a client that does nothing yet.
+    /// Creates a topic and starts an idle client.
     pub fn connect(release: &'a Release, group: &str, from: &From) -> Result<Self> {
         Self::join(release, &create_topic(release, group, TOPIC_KNOWN)?, from)
     }
 
-    /// Starts a client of a topic that is there; it does nothing yet.
+    /// Starts an idle client for an existing topic.
     pub fn join(release: &'a Release, topic: &str, from: &From) -> Result<Self> {
         let (driver, host) = start_driver(release, from, &unused("client"))?;
         Ok(Self {
@@ -134,7 +133,6 @@ impl<'a> Traffic<'a> {
         })
     }
 
-    /// The client itself.
     pub fn driver(&self) -> &Driver {
         &self.driver
     }
@@ -144,7 +142,6 @@ impl<'a> Traffic<'a> {
         self.host.clone().context("an external client has no Pod")
     }
 
-    /// Its topic.
     pub fn topic(&self) -> &str {
         &self.topic
     }
@@ -156,12 +153,12 @@ impl<'a> Traffic<'a> {
         })
     }
 
-    /// Waits until enough messages are acknowledged after now.
+    /// Waits until [`MIN_MESSAGES`] more messages are acknowledged.
     pub fn flows(&self) -> Result<()> {
         self.flows_within(self.longest_gap)
     }
 
-    /// Waits until enough messages are acknowledged after now, the first of them within a time.
+    /// Like [`Self::await_progress`], but the first acknowledgement must arrive within `limit`.
     pub fn flows_within(&self, limit: Duration) -> Result<()> {
         let now = SystemTime::now();
         let first = self.driver.wait_for_acknowledged(&self.topic, now, 1, limit);
@@ -170,8 +167,7 @@ impl<'a> Traffic<'a> {
         Assertion::Rate.holds_if(all).map(drop)
     }
 
-    /// Waits until every member of the group knows the topic and the position in it, also one that has come back with
-    /// nothing.
+    /// Waits until every broker of the group has the topic and the committed offset, even after losing its store.
     pub fn topic_is_known(&self, group: &str) -> Result<()> {
         if let Some((_, position)) = &self.kept {
             let new = slice::from_ref(position);
@@ -181,9 +177,9 @@ impl<'a> Traffic<'a> {
         make_known(self.release, group, slice::from_ref(&self.topic), TOPIC_KNOWN)
     }
 
-    /// Has consumers that read nothing more leave their position, and waits until every member of the group knows it.
+    /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
     ///
-    /// Others must be reading: RocketMQ 5.5.0 copies positions until somebody does.
+    /// Another consumer must be running: RocketMQ 5.5.0 replicates offsets itself until the first consumer pulls.
     pub fn position_is_left(&mut self, group: &str) -> Result<()> {
         let consumers = format!("{}-resting", self.topic);
         let position = New::position(&self.topic, &consumers);
@@ -193,34 +189,34 @@ impl<'a> Traffic<'a> {
         Assertion::PositionsKept.holds_if(known)
     }
 
-    /// Waits until a consumer that begins now was given this many messages.
+    /// Starts a consumer and waits until it has received `count` messages.
     pub fn reads(&self, count: u32) -> Result<()> {
         let group = readers(&self.topic);
         self.driver.consume(&self.topic, &group)?;
         Assertion::NothingLost.holds_if(self.driver.wait_for_received(&self.topic, &group, count.into(), PATIENCE))
     }
 
-    /// Returns how many messages are acknowledged in a time from now.
+    /// Sleeps, and returns how many messages were acknowledged meanwhile.
     pub fn rests(&self, time: Duration) -> Result<u64> {
         let now = SystemTime::now();
         std::thread::sleep(time);
         Ok(self.driver.acknowledged_since(&self.topic, now)?.acknowledged)
     }
 
-    /// Sends nothing for a time, then goes on.
+    /// Stops producing for some time, and then resumes.
     pub fn pause(&self, time: Duration) -> Result<()> {
         self.driver.stop_producing(&self.topic)?;
         std::thread::sleep(time);
         self.driver.produce(&self.topic, PAUSE, None).map(drop)
     }
 
-    /// Returns how many sends failed until now, and why.
+    /// Describes the failed sends so far.
     pub fn errors(&self) -> Result<String> {
         let sent = self.driver.status()?.producing.remove(&self.topic);
         Ok(sent.context("nobody sends")?.errors_text())
     }
 
-    /// Sends to so many more topics without a pause, and returns them.
+    /// Starts `senders` producers at full speed, each on a new topic, and returns the topics.
     pub fn load(&self, group: &str, senders: usize) -> Result<Vec<String>> {
         let topics: Vec<String> = (0..senders).map(|_| unused("e2e-topic")).collect();
         make_known(self.release, group, &topics, TOPIC_KNOWN)?;
@@ -230,7 +226,7 @@ impl<'a> Traffic<'a> {
         Ok(topics)
     }
 
-    /// Ends that load and returns how many of its messages were acknowledged; all of them must be there.
+    /// Stops the load, checks that no acknowledged message is lost, and returns their number.
     ///
     /// The group must be accepting messages.
     pub fn end_load(&self, topics: &[String]) -> Result<u64> {
@@ -244,14 +240,14 @@ impl<'a> Traffic<'a> {
         Ok(sent.iter().map(|sent| sent.acknowledged).sum())
     }
 
-    /// Notes that something is done to the cluster now.
+    /// Records that a fault is being injected now.
     pub fn fault(&mut self, name: &str) -> Result<()> {
         say(name);
         self.faults.push(Fault { name: name.to_owned(), at: milliseconds(SystemTime::now())? });
         Ok(())
     }
 
-    /// Ends the sending, reads everything back and holds both against each other.
+    /// Stops producing, records the gaps, and verifies that all acknowledged messages can be read.
     pub fn settle(self, measured: &mut Measured) -> Result<()> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());
@@ -273,7 +269,7 @@ impl<'a> Traffic<'a> {
         self.driver.quit()
     }
 
-    /// Holds what was acknowledged against what can be read, and against what the consumer was given.
+    /// Compares the acknowledged messages with the topic's content and with what the consumer received.
     fn account_for(&self, sent: &Sent, measured: &mut Measured) -> Result<()> {
         let audit = audit(&self.driver, &self.topic, slice::from_ref(&sent.file), PATIENCE)?;
         measured.note_account(&audit.account);
@@ -298,7 +294,7 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// Creates a topic and a group of consumers, and waits until every member of the broker group knows both.
+/// Creates a topic and a consumer group, and waits until every broker of the group has both.
 pub fn create_topic(release: &Release, group: &str, limit: Duration) -> Result<String> {
     let topic = unused("e2e-topic");
     make_known(release, group, slice::from_ref(&topic), limit)?;
@@ -311,7 +307,8 @@ fn make_known(release: &Release, group: &str, topics: &[String], limit: Duration
     Assertion::TopicSynced.holds_if(release.cluster(|cluster| topics::create(cluster, group, &new, limit)))
 }
 
-/// Consumers of one group read the same topics, so each topic has a group of its own.
+/// Returns a topic's consumer group. All consumers of a group must subscribe to the same topics, so each topic has its
+/// own.
 fn readers(topic: &str) -> String {
     format!("{topic}-readers")
 }
@@ -361,7 +358,7 @@ fn start_driver(release: &Release, from: &From, name: &str) -> Result<(Driver, O
     Ok((Driver::start(command, &options)?, host))
 }
 
-/// Returns the variable by which a client speaks TLS, and only with servers whose certificate these authorities have signed.
+/// Returns the environment variable that makes a Java client use TLS and trust only these CAs.
 fn over_tls(folder: &Path, authorities: &str) -> Result<(String, String)> {
     let file = folder.join("authorities.crt");
     std::fs::write(&file, authorities)?;
@@ -370,7 +367,7 @@ fn over_tls(folder: &Path, authorities: &str) -> Result<(String, String)> {
     Ok(("JAVA_TOOL_OPTIONS".to_owned(), format!("{options}{}", file.display())))
 }
 
-/// An application has the client of its brokers' version: older ones wait for 3 s when a broker ends in the middle of a send.
+/// Picks the client that matches the brokers' version. Older clients wait 3 s if a broker exits during a send.
 fn tool(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
     by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
 }
@@ -384,7 +381,7 @@ fn name_servers_inside(release: &Release) -> String {
     names.join(";")
 }
 
-/// Returns the milliseconds since 1970.
+/// Converts a time to Unix milliseconds.
 pub fn milliseconds(instant: SystemTime) -> Result<u64> {
     Ok(u64::try_from(instant.duration_since(SystemTime::UNIX_EPOCH)?.as_millis())?)
 }

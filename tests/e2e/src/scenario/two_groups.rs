@@ -1,4 +1,4 @@
-//! Two groups: topics on both, and one goes on without the other.
+//! Two broker groups: one stays writable while the other loses its quorum.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use crate::report::measured::Measured;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "two-groups",
-    about: "topics on two groups; one loses its majority, the other stays writable",
+    about: "topics on two broker groups: one group loses its quorum, and the other stays writable",
     extent: Extent::All,
     tools: &[],
     run,

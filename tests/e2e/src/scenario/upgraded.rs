@@ -1,4 +1,4 @@
-//! A cluster that an older `rmq` has rendered takes the manifests of today while clients go on.
+//! Upgrades a cluster from the manifests of an older `rmq` to the current ones, under load.
 
 use std::fs;
 use std::net::SocketAddr;
@@ -24,7 +24,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "upgraded",
-    about: "controllers on 5.5.0, as the oldest supported rmq has rendered them, take today's manifests under load: nothing is lost",
+    about: "controller mode on 5.5.0: a cluster from the oldest supported rmq is upgraded to the current manifests \
+            under load; no message is lost",
     extent: Extent::All,
     tools: &[FIVE],
     run: |stage, measured| run(stage, measured, OLDEST, None),
@@ -32,7 +33,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const WITH_COORDINATOR: Scenario = Scenario {
     name: "upgraded-coordinator",
-    about: "the same for a later cluster, with coordinator sidecars and a topics Job",
+    about: "`upgraded` for a later cluster, with coordinator sidecars and a topics Job",
     run: |stage, measured| run(stage, measured, LATER, None),
     ..SCENARIO
 };
@@ -47,12 +48,12 @@ pub const BY_HELM: Scenario = Scenario {
 
 pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
     name: "upgraded-coordinator-helm",
-    about: "`upgraded-coordinator` with Helm 4, which does the same",
+    about: "`upgraded-coordinator` with Helm 4, which also deletes the old ConfigMap",
     run: |stage, measured| run(stage, measured, LATER, Some(&Helm::four(&stage.world)?)),
     ..BY_HELM
 };
 
-/// What earlier versions rendered for `small.yaml` and this namespace. A test may not change it: clusters like these run.
+/// The output of earlier versions for `small.yaml` and this namespace. Do not edit it: it represents deployed clusters.
 const MANIFESTS: &str = "tests/e2e/released";
 const NAMESPACE: &str = "upgraded";
 

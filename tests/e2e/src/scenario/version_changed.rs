@@ -1,4 +1,4 @@
-//! The guide docs/guides/upgrade.md, command by command: to a newer RocketMQ, or back to an older one.
+//! Runs the commands of docs/guides/upgrade.md, to upgrade or downgrade RocketMQ.
 
 use std::fs;
 use std::time::Duration;
@@ -17,7 +17,7 @@ use crate::tools::Tool;
 
 pub const RAISED: Scenario = Scenario {
     name: "version-raised",
-    about: "docs/guides/upgrade.md from RocketMQ 5.2.0 to 5.5.0, while old clients go on: nothing is lost",
+    about: "docs/guides/upgrade.md from RocketMQ 5.2.0 to 5.5.0 while existing clients run: no message is lost",
     extent: Extent::All,
     tools: &[FIVE, Tool::RocketMq("5.2.0")],
     run: |stage, measured| change(stage, measured, ["5.2.0", "5.5.0"]),
@@ -25,7 +25,7 @@ pub const RAISED: Scenario = Scenario {
 
 pub const LOWERED: Scenario = Scenario {
     name: "version-lowered",
-    about: "the same from 5.5.0 back to 5.2.0",
+    about: "docs/guides/upgrade.md from RocketMQ 5.5.0 back to 5.2.0",
     run: |stage, measured| change(stage, measured, ["5.5.0", "5.2.0"]),
     ..RAISED
 };

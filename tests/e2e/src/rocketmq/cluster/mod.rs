@@ -1,7 +1,7 @@
-//! What the name servers tell of a cluster, and waiting until they tell something else.
+//! Queries the name servers for the cluster state, and waits for changes.
 //!
-//! Name servers do not talk to each other. A client asks any one of them, so a state has come about when all of them
-//! tell it.
+//! Name servers do not sync with each other, and a client may query any of them. So a state counts as reached only when
+//! all name servers report it.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,24 +14,23 @@ use serde::Deserialize;
 
 use super::remoting::{Answer, Code, Request};
 
-/// How long one question may take.
+/// The timeout of one request.
 const PATIENCE: Duration = Duration::from_secs(3);
 
-/// How long to wait before asking again.
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// The id that the member has in the route that takes the messages.
+/// The broker ID of the master.
 const LEADER: u64 = 0;
 
 /// Consumer offsets by `TOPIC@GROUP` and queue.
 pub type Offsets = BTreeMap<String, BTreeMap<u32, i64>>;
 
-/// The brokers of one name.
+/// The brokers that share a `brokerName`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// The advertised address of each member by its id, `host:port`.
+    /// The advertised `host:port` of each broker, by broker ID.
     pub members: BTreeMap<u64, String>,
-    /// Brokers that are registered with a negative id: their group has not taken them in (yet).
+    /// Brokers that are registered with a negative ID, because they have not joined their group yet.
     pub outside: Vec<String>,
 }
 
@@ -47,7 +46,7 @@ impl Group {
         group
     }
 
-    /// Returns the address of the member that takes the messages.
+    /// Returns the address of the master.
     pub fn leader(&self) -> Option<&str> {
         self.members.get(&LEADER).map(String::as_str)
     }
@@ -61,15 +60,14 @@ impl fmt::Display for Group {
     }
 }
 
-/// What one name server tells: the groups by their brokers' name.
+/// The broker groups that one name server reports, by `brokerName`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct View {
-    /// The groups.
     pub groups: BTreeMap<String, Group>,
 }
 
 impl View {
-    /// Returns the group of this name; one without members, where nobody has registered.
+    /// Returns the group with this name. It is empty if no broker has registered.
     pub fn group(&self, name: &str) -> Group {
         self.groups.get(name).cloned().unwrap_or_default()
     }
@@ -83,24 +81,23 @@ impl fmt::Display for View {
     }
 }
 
-/// A cluster, as somebody sees it who has the addresses of its name servers.
+/// An admin client for a RocketMQ cluster.
 pub struct Cluster<'a> {
     name_servers: Vec<SocketAddr>,
     resolve: &'a dyn Fn(&str) -> Option<IpAddr>,
 }
 
 impl<'a> Cluster<'a> {
-    /// A cluster behind these name servers. Brokers are advertised under addresses or names; names go to `resolve`.
+    /// Creates a client for these name servers. `resolve` resolves the host names that brokers advertise.
     pub fn new(name_servers: &[SocketAddr], resolve: &'a dyn Fn(&str) -> Option<IpAddr>) -> Self {
         Self { name_servers: name_servers.to_vec(), resolve }
     }
 
-    /// Returns the name servers.
     pub fn name_servers(&self) -> &[SocketAddr] {
         &self.name_servers
     }
 
-    /// Asks a broker by its advertised address.
+    /// Sends a request to a broker at its advertised address.
     pub fn ask(&self, address: &str, request: &Request) -> Result<Answer> {
         request.send(self.address(address)?, PATIENCE).with_context(|| format!("broker {address}"))
     }
@@ -124,7 +121,7 @@ impl<'a> Cluster<'a> {
         Ok(self.ask(address, &Request::new(Code::AllPositions))?.body::<Body>()?.offset_table)
     }
 
-    /// Asks one name server for every group.
+    /// Queries one name server for all broker groups.
     pub fn view(name_server: SocketAddr) -> Result<View> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
@@ -142,7 +139,7 @@ impl<'a> Cluster<'a> {
         Ok(View { groups: body.broker_addr_table.into_iter().map(group).collect() })
     }
 
-    /// Returns the names of the groups that have queues of a topic, as one name server tells; none without the topic.
+    /// Returns the broker groups in a topic's route, according to one name server.
     pub fn route(name_server: SocketAddr, topic: &str) -> Result<Vec<String>> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
@@ -160,7 +157,7 @@ impl<'a> Cluster<'a> {
         Ok(body.queue_datas.into_iter().map(|queues| queues.broker_name).collect())
     }
 
-    /// Waits until every name server tells of the same leader of a group, and not of `former`.
+    /// Waits until all name servers report the same master for a group, and that master is not `former`.
     pub fn wait_for_leader(&self, group: &str, former: Option<&str>, timeout: Duration) -> Result<String> {
         let other = former.map_or_else(String::new, |former| format!(" other than {former}"));
         self.wait(&format!("{group} has a leader{other}"), timeout, |views| {
@@ -171,7 +168,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    /// Waits until every name server tells of this many members of a group, with a leader among them.
+    /// Waits until all name servers report the same `count` brokers for a group, including a master.
     pub fn wait_for_members(&self, group: &str, count: usize, timeout: Duration) -> Result<Group> {
         self.wait(&format!("{group} has {count} members and a leader"), timeout, |views| {
             let members = views.first()?.group(group);
@@ -180,7 +177,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    /// Waits until what all name servers tell gives something; the error says what they told last.
+    /// Polls all name servers until the closure returns a value. On timeout, the error shows their last responses.
     pub fn wait<T>(&self, what: &str, timeout: Duration, found: impl Fn(&[View]) -> Option<T>) -> Result<T> {
         ensure!(!self.name_servers.is_empty(), "there is no name server to ask whether {what}");
         let begin = Instant::now();

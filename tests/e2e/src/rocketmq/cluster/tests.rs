@@ -1,11 +1,11 @@
-//! Waiting for name servers that tell what they are told to.
+//! Tests of the wait functions against mock name servers.
 
 use std::io::{Read, Write};
 use std::net::TcpListener;
 
 use super::*;
 
-/// Starts a name server that tells one of these groups after the other, and then the last one for ever.
+/// Starts a mock name server that returns these broker tables in order, and then repeats the last one.
 fn name_server(told: &'static [&'static str]) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();

@@ -1,6 +1,6 @@
-//! The Java client of tests/e2e/java from this side: commands out, answers in, and its end.
+//! Controls the driver, the Java test client in tests/e2e/java, through its stdin and stdout.
 //!
-//! One driver lives through a whole scenario: brokers go and come back while its clients stay as they are.
+//! One driver runs for a whole scenario, so its producers and consumers outlive broker restarts.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -37,35 +37,35 @@ const JVM: [&str; 7] = [
 
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// How long a JVM on a busy machine takes to answer for the first time.
+/// The timeout for the first response of a JVM on a busy machine.
 const START: Duration = Duration::from_mins(1);
 
-/// For commands that do nothing that could wait for a cluster.
+/// The timeout for commands that do not contact the cluster.
 const PROMPT: Duration = Duration::from_secs(10);
 
-/// A producer that is stopped finishes the send that it is in, and a consumer says goodbye to its brokers.
+/// The timeout for stopping: a producer finishes its current send, and a consumer unregisters from its brokers.
 const STOP: Duration = Duration::from_secs(30);
 
-/// What a driver is started with.
+/// The settings of a driver.
 #[derive(Clone, Debug)]
 pub struct Options<'a> {
     /// The compiled classes of the driver.
     pub classes: &'a Path,
-    /// The jars of the RocketMQ version, whose client is used.
+    /// The RocketMQ jars that provide the client library.
     pub jars: &'a Path,
-    /// `host:port;host:port`, as an application gives them.
+    /// The name server addresses, as `host:port;host:port`.
     pub name_servers: &'a str,
-    /// Where it writes its journals and logs.
+    /// The directory for journals and logs.
     pub folder: &'a Path,
-    /// Part of every message's id, and so different for each driver of a scenario.
+    /// Part of every message ID, so it must be unique within a scenario.
     pub name: &'a str,
-    /// How often its clients ask a name server for routes; 30 s is the library's default.
+    /// The route refresh interval. The library's default is 30 s.
     pub poll: Duration,
-    /// The account of its clients, with its password; an empty name is none.
+    /// The ACL user name and password. An empty name disables authentication.
     pub account: [&'a str; 2],
 }
 
-/// A running driver; it is killed when this is dropped.
+/// A running driver. Dropping it kills the process.
 pub struct Driver {
     child: Child,
     input: Mutex<(u64, ChildStdin)>,
@@ -73,10 +73,10 @@ pub struct Driver {
     folder: PathBuf,
 }
 
-/// Who waits for which answer; nothing when the driver has ended.
+/// The reply channels of pending commands by ID, or `None` after the driver has exited.
 type Waiting = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
 
-/// An answer that is still to come.
+/// A command whose reply is outstanding.
 pub struct Pending<'a> {
     driver: &'a Driver,
     command: String,
@@ -84,9 +84,9 @@ pub struct Pending<'a> {
 }
 
 impl Driver {
-    /// Starts a driver by a command that runs `java` where its clients are to be, and waits until it answers.
+    /// Starts a driver and waits until it responds.
     ///
-    /// Its arguments are appended to the command's.
+    /// `command` must run `java` in the client's container. The driver's arguments are appended to it.
     pub fn start(mut command: Command, options: &Options) -> Result<Self> {
         std::fs::create_dir_all(options.folder)?;
         std::fs::write(options.folder.join("logback.xml"), LOGBACK)?;
@@ -103,19 +103,19 @@ impl Driver {
         Ok(driver)
     }
 
-    /// Sends messages one after the other; the timeout is for all of them.
+    /// Sends `count` messages sequentially. The timeout covers all of them.
     pub fn send(&self, topic: &str, count: u32, pause: Duration, timeout: Duration) -> Result<Sent> {
         self.call(&format!("send {topic} {count} {}", pause.as_millis()), timeout)
     }
 
-    /// Begins to send without end; with a poll, by a producer that asks for routes that often.
+    /// Starts sending continuously. `poll` overrides the producer's route refresh interval.
     pub fn produce(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<Sent> {
         let poll = poll.map_or_else(String::new, |poll| format!(" {}", poll.as_millis()));
         // The first producer loads the client library.
         self.call(&format!("produce {topic} start {}{poll}", pause.as_millis()), START)
     }
 
-    /// Ends what [`Self::produce`] began.
+    /// Stops the producer that [`Self::produce`] started.
     pub fn stop_producing(&self, topic: &str) -> Result<Sent> {
         self.call(&format!("produce {topic} stop"), STOP)
     }
@@ -125,9 +125,9 @@ impl Driver {
         self.call(&format!("acknowledged {topic} {}", milliseconds(since)?), PROMPT)
     }
 
-    /// Waits until this many messages are acknowledged after an instant.
+    /// Waits until `count` messages have been acknowledged since an instant.
     ///
-    /// The error tells what the producer met instead.
+    /// On timeout, the error lists the producer's failures.
     pub fn wait_for_acknowledged(
         &self,
         topic: &str,
@@ -153,19 +153,19 @@ impl Driver {
         }
     }
 
-    /// Begins to read as a consumer of this group.
+    /// Starts a consumer in this consumer group.
     pub fn consume(&self, topic: &str, group: &str) -> Result<Received> {
         let start = || self.call(&format!("consume {topic} {group} start"), STOP);
-        // On a busy machine the library needs the 3 s of its first question to load itself.
+        // On a busy machine, loading the library can exceed the 3 s timeout of the first request, so retry once.
         start().or_else(|_| start())
     }
 
-    /// Begins to read as a consumer of this group that hangs after the first messages.
+    /// Starts a consumer that hangs after its first messages.
     pub fn consume_and_hang(&self, topic: &str, group: &str) -> Result<Received> {
         self.call(&format!("consume {topic} {group} hang"), STOP)
     }
 
-    /// Waits until a consumer was given this many different messages.
+    /// Waits until a consumer has received `count` distinct messages.
     pub fn wait_for_received(&self, topic: &str, group: &str, count: u64, timeout: Duration) -> Result<()> {
         let mut patience = Patience::new(timeout);
         loop {
@@ -179,32 +179,32 @@ impl Driver {
         }
     }
 
-    /// Ends what [`Self::consume`] began, and has the ids written.
+    /// Stops the consumer that [`Self::consume`] started. The driver then writes the received IDs to a file.
     pub fn stop_consuming(&self, topic: &str, group: &str) -> Result<Received> {
         self.call(&format!("consume {topic} {group} stop"), STOP)
     }
 
-    /// Reads every queue from its first to its last message; a broker that fails is asked again for `patience`.
+    /// Reads every queue of a topic from start to end. A failing broker is retried until `timeout`.
     pub fn drain(&self, topic: &str, patience: Duration) -> Result<Drained> {
         self.call(&format!("drain {topic} {}", patience.as_secs()), patience + Duration::from_mins(1))
     }
 
-    /// Begins to produce and consume messages of these kinds, each on the topic of its name.
+    /// Starts producing and consuming messages of these kinds, each on a topic named after the kind.
     pub fn mix(&self, kinds: &[&str]) -> Result<Mixture> {
         self.call(&format!("mixture start {}", kinds.join(",")), STOP)
     }
 
-    /// Ends that, when everything was read or the time is over.
+    /// Stops the mixed workload, and waits until all messages are consumed or `timeout` expires.
     pub fn stop_mixing(&self, patience: Duration) -> Result<Mixture> {
         self.call(&format!("mixture stop {}", patience.as_secs()), 3 * patience)
     }
 
-    /// Returns what is going on.
+    /// Returns the state of the running producers and consumers.
     pub fn status(&self) -> Result<Status> {
         self.call("status", PROMPT)
     }
 
-    /// Ends it in good order.
+    /// Shuts the driver down gracefully.
     pub fn quit(mut self) -> Result<()> {
         self.call::<Value>("quit", STOP)?;
         let status = self.child.wait()?;
@@ -216,7 +216,7 @@ impl Driver {
         self.begin(command)?.wait(timeout)
     }
 
-    /// Sends a command, and does not wait for its answer.
+    /// Sends a command without waiting for its reply.
     pub fn begin(&self, command: &str) -> Result<Pending<'_>> {
         let (sender, answer) = mpsc::channel();
         let mut input = lock(&self.input);
@@ -239,14 +239,14 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Both fail only where the process is gone already.
+        // Both calls fail only if the process has already exited.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
 impl Pending<'_> {
-    /// Waits for the answer.
+    /// Waits for the reply.
     pub fn wait<T: DeserializeOwned>(self, timeout: Duration) -> Result<T> {
         let Self { driver, command, answer } = self;
         let answer = match answer.recv_timeout(timeout) {
@@ -262,14 +262,14 @@ impl Pending<'_> {
     }
 }
 
-/// Hands each answer to whoever waits for it, until there are no more.
+/// Dispatches each reply to its waiting caller, until the driver closes its stdout.
 fn deliver(output: impl BufRead, waiting: &Waiting) {
     for line in output.lines().map_while(Result::ok) {
         let Ok(answer) = serde_json::from_str::<Value>(&line) else { continue };
         let id = answer["id"].as_str().and_then(|id| id.parse().ok());
         let sender = id.and_then(|id: u64| lock(waiting).as_mut()?.remove(&id));
         if let Some(sender) = sender {
-            // Whoever waited may have given up.
+            // The caller may have timed out.
             let _ = sender.send(answer);
         }
     }
@@ -314,7 +314,7 @@ fn milliseconds(instant: SystemTime) -> Result<u64> {
     Ok(u64::try_from(instant.duration_since(SystemTime::UNIX_EPOCH)?.as_millis())?)
 }
 
-/// A panic elsewhere leaves these tables whole.
+/// Locks a mutex and ignores poisoning: a panic elsewhere leaves these tables consistent.
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -1,4 +1,4 @@
-//! What the driver answers. Instants are milliseconds since 1970, and 0 for what has not happened.
+//! The driver's replies. Timestamps are Unix milliseconds, or 0 if the event has not happened.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -6,41 +6,41 @@ use std::path::PathBuf;
 
 use serde::Deserialize;
 
-/// One run of sending, finished or not.
+/// The statistics of a running or finished producer.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Sent {
-    /// The journal of the topic: every message that was acknowledged.
+    /// The topic's journal, which lists every acknowledged message.
     pub file: PathBuf,
-    /// How many sends were begun and ended.
+    /// The number of completed send attempts.
     pub tried: u64,
-    /// How many of them ended in `SEND_OK`.
+    /// The number of sends that returned `SEND_OK`.
     pub acknowledged: u64,
-    /// How many ended in an answer that promises less, by its name.
+    /// The number of sends that returned another status, by status.
     pub other_statuses: BTreeMap<String, u64>,
-    /// How many failed, by the kind of error.
+    /// The number of failed sends, by error type.
     pub errors: BTreeMap<String, u64>,
-    /// The first error of each kind.
+    /// The first error message of each type.
     pub error_texts: BTreeMap<String, String>,
-    /// The begin of the run.
+    /// When the producer started.
     pub started_ms: u64,
-    /// Its end.
+    /// When the producer stopped.
     pub ended_ms: u64,
-    /// The first acknowledged message.
+    /// When the first message was acknowledged.
     pub first_ms: u64,
-    /// The last one.
+    /// When the last message was acknowledged.
     pub last_ms: u64,
 }
 
 impl Sent {
-    /// Returns the acknowledged messages in a second, from the first to the last.
+    /// Returns the acknowledged messages per second, between the first and the last acknowledgement.
     pub fn rate(&self) -> f64 {
         let milliseconds = u32::try_from(self.last_ms.saturating_sub(self.first_ms)).unwrap_or(u32::MAX);
         let between = u32::try_from(self.acknowledged.saturating_sub(1)).unwrap_or(u32::MAX);
         if milliseconds == 0 { 0.0 } else { f64::from(between) * 1000.0 / f64::from(milliseconds) }
     }
 
-    /// Returns how many sends succeeded, and what went wrong: each kind with its number and its first text.
+    /// Summarizes the sends: the acknowledged count, and each error type with its count and first message.
     pub fn errors_text(&self) -> String {
         let errors = self.errors.iter().map(|(kind, count)| {
             let text = self.error_texts.get(kind).map_or("", String::as_str);
@@ -53,28 +53,28 @@ impl Sent {
     }
 }
 
-/// Messages of every kind, by its name.
+/// The result of a mixed workload.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Mixture {
-    /// What came of each.
+    /// The statistics by message kind.
     pub kinds: BTreeMap<String, Mixed>,
 }
 
-/// What came of the messages of one kind.
+/// The statistics of one message kind.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Mixed {
-    /// How many sends succeeded.
+    /// The number of acknowledged messages.
     pub acknowledged: u64,
-    /// How many of these messages nobody was given.
+    /// The number of acknowledged messages that were never delivered.
     pub lost: u64,
-    /// How many messages somebody was given again after he had finished them.
+    /// The number of messages that were delivered again after they had been consumed.
     pub twice: u64,
-    /// How many came behind a later one with the same key.
+    /// The number of messages that arrived after a later message with the same key.
     pub disordered: u64,
-    /// The longest time without a send that succeeded.
+    /// The longest interval without a successful send.
     pub longest_ms: u64,
-    /// Why others failed, with their numbers.
+    /// The number of failed sends, by error.
     pub errors: BTreeMap<String, u64>,
 }
 
@@ -87,60 +87,58 @@ impl fmt::Display for Mixed {
     }
 }
 
-/// A consumer, and what it was given.
+/// The statistics of a consumer.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Received {
-    /// The ids, each once; written when the consumer is stopped.
+    /// The file of distinct message IDs, which is written when the consumer stops.
     pub file: PathBuf,
-    /// How many messages, those that came again too.
+    /// The number of deliveries, including redeliveries.
     #[serde(rename = "received")]
     pub all: u64,
-    /// How many different ones.
+    /// The number of distinct messages.
     pub distinct: u64,
-    /// How many of them had another body than the one that was sent.
+    /// The number of messages whose body differs from the one that was sent.
     pub damaged: u64,
 }
 
-/// Everything that can be read of a topic.
+/// The result of reading a whole topic.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Drained {
-    /// The place and the id of every message.
+    /// The file with the queue position and ID of every message.
     pub file: PathBuf,
-    /// How many messages had another body than the one that was sent.
+    /// The number of messages whose body differs from the one that was sent.
     pub damaged: u64,
-    /// The queues.
     pub queues: Vec<Queue>,
 }
 
-/// One queue.
+/// A message queue of a topic.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Queue {
     /// The name of the broker group.
     pub broker: String,
-    /// Its number there.
+    /// The queue ID within the broker group.
     #[serde(rename = "queue")]
     pub number: u32,
-    /// The offset of the first message that is still there.
+    /// The offset of the oldest retained message.
     pub min: u64,
 }
 
-/// How much was acknowledged from an instant on.
+/// The number of messages that were acknowledged since an instant.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AcknowledgedSince {
-    /// The number of messages.
     pub acknowledged: u64,
 }
 
-/// What is going on.
+/// The state of the driver's producers and consumers.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Status {
     /// The running producers by topic.
     pub producing: BTreeMap<String, Sent>,
-    /// The running consumers by topic and group, with a blank between.
+    /// The running consumers, keyed by `TOPIC GROUP`.
     pub consuming: BTreeMap<String, Received>,
 }

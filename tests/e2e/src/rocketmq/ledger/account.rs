@@ -1,36 +1,36 @@
-//! What is lost, and what was given twice.
+//! Finds lost, duplicated and misplaced messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use super::{Acknowledged, Position, Read};
 
-/// How many examples a message shows.
+/// The number of examples in an error message.
 const EXAMPLES: usize = 5;
 
-/// The comparison of both lists.
+/// The comparison of acknowledged messages with the messages that were read back.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Account {
-    /// How many messages were acknowledged.
+    /// The number of acknowledged messages.
     pub acknowledged: usize,
-    /// How many different messages were read.
+    /// The number of distinct messages that were read.
     pub read: usize,
-    /// Acknowledged, and cannot be read.
+    /// Acknowledged messages that cannot be read.
     pub lost: Vec<Acknowledged>,
-    /// Acknowledged, and cannot be read because its queue begins behind it: brokers delete old files.
+    /// Acknowledged messages that retention has deleted: their offset is below the queue's minimum offset.
     pub deleted: Vec<Acknowledged>,
-    /// Places that were acknowledged for more than one message, with the messages.
+    /// Positions that were acknowledged for more than one message, with the message IDs.
     pub positions_twice: BTreeMap<Position, Vec<String>>,
-    /// Acknowledged and read, but never where the acknowledgement says.
+    /// Messages that were read, but not at their acknowledged position.
     pub elsewhere: Vec<Acknowledged>,
-    /// How many messages were read more than once.
+    /// The number of messages that were read more than once.
     pub read_again: usize,
-    /// How many were read that nobody acknowledged: stored, and the answer did not arrive.
+    /// The number of messages that were stored although the producer received no acknowledgement.
     pub unacknowledged: usize,
 }
 
 impl Account {
-    /// Compares the lists; `first` is the offset at which each queue of a broker group begins.
+    /// Compares the lists. `min_offsets` holds the minimum offset of each queue, by broker group and queue ID.
     pub fn new(acknowledged: &[Acknowledged], read: &[Read], first: &BTreeMap<(String, u32), u64>) -> Self {
         let mut places: BTreeMap<&str, BTreeSet<&Position>> = BTreeMap::new();
         for read in read {
@@ -54,7 +54,7 @@ impl Account {
         account
     }
 
-    /// Says what is lost, with examples and the time in which it was acknowledged.
+    /// Describes the lost messages, with examples and the period in which they were acknowledged.
     pub fn lost_text(&self) -> String {
         let mut text = format!("{} of {} acknowledged messages cannot be read", self.lost.len(), self.acknowledged);
         let times = || self.lost.iter().map(|message| message.at);
@@ -67,7 +67,7 @@ impl Account {
         text
     }
 
-    /// Says which places were acknowledged for more than one message, and which messages stand elsewhere.
+    /// Describes the duplicate positions and the misplaced messages.
     pub fn positions_text(&self) -> String {
         let (twice, elsewhere) = (self.positions_twice.len(), self.elsewhere.len());
         let mut text = format!(

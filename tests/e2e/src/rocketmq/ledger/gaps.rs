@@ -1,43 +1,42 @@
-//! How long nothing was acknowledged.
+//! Measures gaps: the intervals in which no message was acknowledged.
 
 use std::time::Duration;
 
-/// Something that was done to the cluster.
+/// An injected fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What.
+    /// The description of the fault.
     pub name: String,
-    /// When, in milliseconds since 1970.
+    /// The time of injection, in Unix milliseconds.
     pub at: u64,
 }
 
-/// A time without an acknowledgement, in milliseconds since 1970.
+/// An interval without acknowledgements, in Unix milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Gap {
-    /// The acknowledgement before it.
+    /// The time of the preceding acknowledgement.
     pub begin: u64,
-    /// The acknowledgement behind it, or the end of sending.
+    /// The time of the next acknowledgement, or the time at which the producer stopped.
     pub end: u64,
 }
 
 impl Gap {
-    /// Returns how long it is.
     pub fn length(&self) -> Duration {
         Duration::from_millis(self.end.saturating_sub(self.begin))
     }
 }
 
-/// Returns the longest gap of a run of sending.
+/// Returns a producer's longest gap.
 ///
-/// The time before the first acknowledgement is none: clients start in it. The time behind the last one is: a producer
-/// that is stopped before it can send again has met an outage that lasts.
+/// The time before the first acknowledgement is client startup, and does not count. The time after the last one counts:
+/// a producer that stops before it recovers has seen an ongoing outage.
 pub fn longest(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
     stretches(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
 }
 
-/// Returns the longest gap that each fault made.
+/// Returns the longest gap of each fault.
 ///
-/// A gap belongs to every fault that falls into it, and to the last fault before it when none does.
+/// A gap is attributed to every fault that occurs during it or, if there is none, to the last fault before it.
 pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) -> Vec<Gap> {
     let mut longest = vec![Gap::default(); faults.len()];
     for gap in stretches(acknowledged, started, stopped) {
@@ -54,7 +53,7 @@ pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) 
     longest
 }
 
-/// Returns the times between one acknowledgement and the next, up to the end.
+/// Returns the intervals between consecutive acknowledgements, up to the time at which the producer stopped.
 fn stretches(acknowledged: &[u64], started: u64, stopped: u64) -> Vec<Gap> {
     let mut edges = acknowledged.to_vec();
     edges.retain(|at| (started..=stopped).contains(at));

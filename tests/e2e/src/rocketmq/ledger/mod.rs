@@ -1,7 +1,7 @@
-//! Two lists against each other: what the brokers acknowledged, and what can be read afterwards.
+//! Compares the messages that brokers acknowledged with those that can be read afterwards.
 //!
-//! **Invariant:** acknowledged messages are part of the read ones, and never the other way round: a message that was
-//! stored without an acknowledgement may be there, and may be there twice.
+//! **Invariant:** every acknowledged message must be readable, but not the reverse. A message may be stored without an
+//! acknowledgement, even twice.
 
 pub mod account;
 pub mod gaps;
@@ -11,14 +11,14 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-/// A place in a topic.
+/// The position of a message in a topic.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
     /// The name of the broker group.
     pub broker: String,
-    /// The number of the queue there.
+    /// The queue ID within the broker group.
     pub queue: u32,
-    /// The offset in it.
+    /// The offset in the queue.
     pub offset: u64,
 }
 
@@ -31,20 +31,17 @@ impl std::fmt::Display for Position {
 /// A message that a broker acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Acknowledged {
-    /// Its id.
     pub id: String,
-    /// Where it is, as the broker said.
+    /// The position that the broker returned.
     pub position: Position,
-    /// When the answer came, in milliseconds since 1970.
+    /// The time of the acknowledgement, in Unix milliseconds.
     pub at: u64,
 }
 
 /// A message that was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Read {
-    /// Where it was.
     pub position: Position,
-    /// Its id.
     pub id: String,
 }
 
@@ -57,14 +54,14 @@ pub fn acknowledged(file: &Path) -> Result<Vec<Acknowledged>> {
     })
 }
 
-/// Returns the ids of acknowledged messages that a consumer was never given, by the file that it wrote.
+/// Returns the IDs of acknowledged messages that are missing from a consumer's file of received IDs.
 pub fn never_received(acknowledged: &[Acknowledged], received: &Path) -> Result<Vec<String>> {
     let ids: BTreeSet<String> = records(received, |fields| Some(fields.concat()))?.into_iter().collect();
     let missing = acknowledged.iter().filter(|message| !ids.contains(&message.id));
     Ok(missing.map(|message| message.id.clone()).collect())
 }
 
-/// Reads what a drain wrote.
+/// Reads the output file of a drain.
 pub fn drained(file: &Path) -> Result<Vec<Read>> {
     records(file, |fields| {
         let [broker, queue, offset, id] = fields else { return None };
@@ -78,7 +75,7 @@ fn position(broker: &str, queue: &str, offset: &str) -> Option<Position> {
 
 fn records<T>(file: &Path, record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
     let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
-    // A driver that was killed, or still writes, may leave a line without its end.
+    // A driver that was killed or is still writing may leave an incomplete last line.
     let whole = text.rfind('\n').and_then(|end| text.get(..end)).unwrap_or_default();
     let read = |line: &str| {
         let fields: Vec<&str> = line.split('\t').collect();

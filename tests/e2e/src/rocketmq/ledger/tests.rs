@@ -1,4 +1,4 @@
-//! Accounts of lists that are written by hand.
+//! Tests of message reconciliation and gap measurement.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ fn read(queue: u32, offset: u64, id: &str) -> Read {
     Read { position: at(queue, offset), id: id.to_owned() }
 }
 
-/// Every queue begins at its first message.
+/// Returns the minimum offsets of a topic from which nothing was deleted.
 fn whole() -> BTreeMap<(String, u32), u64> {
     BTreeMap::new()
 }
@@ -89,7 +89,7 @@ fn faults(times: &[u64]) -> Vec<Fault> {
 #[test]
 fn each_fault_has_the_gap_that_it_made() {
     let times = [0, 40, 100, 110, 150, 160, 170];
-    // The first stretch of 60 is of before any fault.
+    // The first gap, of 60 ms, precedes all faults.
     let found = gaps(&times, 0, 175, &faults(&[105, 155]));
     assert_eq!(found, [Gap { begin: 110, end: 150 }, Gap { begin: 150, end: 160 }]);
 }

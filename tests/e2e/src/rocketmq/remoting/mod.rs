@@ -1,6 +1,6 @@
-//! RocketMQ's remoting protocol, as far as a judge needs it: one question, one answer, one connection.
+//! A minimal client for RocketMQ's remoting protocol, with one request per connection.
 //!
-//! A frame is its length, the length of its header, the header as JSON, and a body.
+//! A frame consists of the total length, the header length, the JSON header and the body.
 
 use std::collections::BTreeMap;
 use std::io::{ErrorKind, Read, Write};
@@ -15,51 +15,51 @@ use super::loose_json;
 
 pub mod tls;
 
-/// Longer answers are no answers: the client library's own bound.
+/// The maximum frame size of RocketMQ's client library.
 const LONGEST_FRAME: u32 = 16 * 1024 * 1024;
 
-/// The lower three bytes of the second number are the header's length; the highest byte is the form of the header.
+/// The mask for the header length. The highest byte of that field is the serialization type.
 const HEADER_LENGTH: u32 = 0x00ff_ffff;
 
-/// The bit of the flag that marks an answer.
+/// The flag bit that marks a response.
 const ANSWER: u32 = 1;
 
-/// What can be asked, by RocketMQ's own numbers.
+/// RocketMQ's request codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
-    /// Says where a consumer group stands in a queue.
+    /// Commits a consumer group's offset in a queue.
     UpdatePosition = 15,
-    /// Creates a topic on the broker that is asked, or changes it.
+    /// Creates or updates a topic on one broker.
     UpdateTopic = 17,
-    /// Every topic that a broker knows.
+    /// Lists a broker's topics.
     AllTopics = 21,
-    /// Every setting of a running broker, as lines of `key=value`.
+    /// Returns a broker's configuration as `key=value` lines.
     BrokerConfig = 26,
-    /// Counters and settings of a running broker.
+    /// Returns a broker's runtime statistics.
     BrokerRuntime = 28,
-    /// Where every consumer group stands in every queue, as a broker knows it.
+    /// Returns all consumer offsets of a broker.
     AllPositions = 43,
     /// Stores an entry in a name server's key-value table.
     PutKeyValue = 100,
-    /// Which brokers have queues of a topic: a name server's answer.
+    /// Returns a topic's route from a name server.
     TopicRoute = 105,
-    /// Every broker that is registered: a name server's answer.
+    /// Returns all brokers that are registered with a name server.
     ClusterInfo = 106,
-    /// Creates a consumer group on the broker that is asked, or changes it.
+    /// Creates or updates a consumer group on one broker.
     UpdateConsumerGroup = 200,
-    /// Every consumer group that a broker knows.
+    /// Lists a broker's consumer groups.
     AllConsumerGroups = 201,
     /// A broker's role and replication state.
     HaStatus = 907,
-    /// Has a broker lead its group: a question to controllers.
+    /// Asks a controller to elect a specific broker as master.
     ElectMaster = 1002,
-    /// Who leads a group, and who has every acknowledged message: a controller's answer.
+    /// Returns a group's master and SyncStateSet from a controller.
     SyncState = 1006,
     /// Receives messages as a proxy does for a gRPC consumer.
     Pop = 200_050,
 }
 
-/// A question.
+/// A remoting request.
 #[derive(Clone, Debug)]
 pub struct Request {
     code: Code,
@@ -68,12 +68,12 @@ pub struct Request {
 }
 
 impl Request {
-    /// A question without anything to it.
+    /// Creates a request without header fields or body.
     pub fn new(code: Code) -> Self {
         Self { code, fields: BTreeMap::new(), body: Vec::new() }
     }
 
-    /// Adds a field of the header.
+    /// Adds a header field.
     pub fn with(mut self, name: &'static str, value: impl std::fmt::Display) -> Self {
         self.fields.insert(name, value.to_string());
         self
@@ -85,15 +85,15 @@ impl Request {
         self
     }
 
-    /// Asks, and returns the answer to a question that succeeded.
+    /// Sends the request and returns the response. Fails on an error code.
     ///
-    /// The timeout holds for everything together.
+    /// The timeout covers the whole exchange.
     pub fn send(&self, address: SocketAddr, timeout: Duration) -> Result<Answer> {
         let deadline = Instant::now() + timeout;
         self.exchange(address, deadline).with_context(|| format!("asking {address} for {:?}", self.code))
     }
 
-    /// A server that wants TLS hangs up on who comes without it.
+    /// Tries plaintext first, and then TLS if the server closes the connection.
     fn exchange(&self, address: SocketAddr, deadline: Instant) -> Result<Answer> {
         let answer = match self.in_the_open(address, left(deadline)?)? {
             Some(answer) => answer,
@@ -107,7 +107,7 @@ impl Request {
         Ok(answer)
     }
 
-    /// Asks without TLS; nothing when the server hangs up.
+    /// Sends the request without TLS. Returns `None` if the server closes the connection.
     pub fn in_the_open(&self, address: SocketAddr, timeout: Duration) -> Result<Option<Answer>> {
         let deadline = Instant::now() + timeout;
         let mut stream = TcpStream::connect_timeout(&address, left(deadline)?)?;
@@ -141,10 +141,10 @@ impl Request {
     }
 }
 
-/// One connection carries one question, so every question has the same number.
+/// The request ID. It can be constant, because each connection carries one request.
 const OPAQUE: i32 = 1;
 
-/// A stream that gives up when the time is over.
+/// A TCP stream whose reads fail after a deadline.
 struct Timed {
     stream: TcpStream,
     deadline: Instant,
@@ -169,12 +169,12 @@ struct SentHeader<'a> {
     ext_fields: &'a BTreeMap<&'static str, String>,
 }
 
-/// An answer that says no: the server's number for the reason, and its words.
+/// An error response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refused {
-    /// RocketMQ's response code: 17 is a topic that does not exist.
+    /// RocketMQ's response code. For example, 17 means that the topic does not exist.
     pub code: i32,
-    /// The first line of what it says.
+    /// The first line of the error message.
     pub remark: String,
 }
 
@@ -186,7 +186,7 @@ impl std::fmt::Display for Refused {
 
 impl std::error::Error for Refused {}
 
-/// An answer.
+/// A remoting response.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
@@ -199,12 +199,12 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Reads the body.
+    /// Parses the body as JSON.
     pub fn body<T: DeserializeOwned>(&self) -> Result<T> {
         loose_json::read(&self.body)
     }
 
-    /// Returns a body that is no JSON.
+    /// Returns the body as text.
     pub fn text(&self) -> Result<&str> {
         std::str::from_utf8(&self.body).context("an answer that is no text")
     }

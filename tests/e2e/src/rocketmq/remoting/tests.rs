@@ -1,4 +1,4 @@
-//! Questions to a server that answers what it is told to.
+//! Tests of the remoting client against a mock server.
 
 use std::net::TcpListener;
 use std::thread;
@@ -15,7 +15,7 @@ fn frame(header: &str, body: &str) -> Vec<u8> {
     frame
 }
 
-/// Asks a server for its brokers, to which it says these bytes; returns the outcome and the question as it came.
+/// Sends a request to a mock server that replies with these chunks. Returns the result and the received request.
 fn ask(pieces: Vec<Vec<u8>>) -> (Result<Answer>, String) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();

@@ -1,4 +1,4 @@
-//! The same questions over TLS, by the program of OpenSSL.
+//! Sends remoting requests over TLS, through `openssl s_client`.
 
 use std::io::Write;
 use std::net::SocketAddr;
@@ -9,14 +9,14 @@ use anyhow::{Context, Result};
 
 use super::Answer;
 
-/// Asks over TLS. Whoever judges a cluster takes any certificate.
+/// Sends a frame over TLS, without verifying the server's certificate.
 pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> Result<Answer> {
     let mut client = client(address, timeout);
     let mut child = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let mut question = child.stdin.take().context("a client without stdin")?;
     let answer = question.write_all(frame).map_err(Into::into);
     let answer = answer.and_then(|()| Answer::read(child.stdout.as_mut().context("a client without stdout")?));
-    // It ends when there is nothing more to ask.
+    // `s_client` exits when its stdin is closed.
     drop(question);
     child.wait()?;
     answer

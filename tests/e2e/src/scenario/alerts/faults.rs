@@ -1,4 +1,4 @@
-//! One fault after the other, and what fires.
+//! Injects faults in sequence, and checks which alerts fire.
 
 use std::collections::BTreeSet;
 use std::io::Write as _;
@@ -24,21 +24,21 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measured;
 use crate::sandbox::tmpfs;
 
-/// The disk of each broker.
+/// The tmpfs options of each broker's disk.
 const DISK: &str = "size=512m";
 
-/// More than the ratio of the alert, less than the one at which a broker refuses.
+/// Above the alert's threshold, and below the ratio at which a broker rejects writes.
 const FULL: f64 = 0.87;
 
 const TOPIC_KNOWN: Duration = Duration::from_mins(1);
-/// Longer than any alert waits here: ten minutes, ten times as fast, and a scrape.
+/// Longer than any alert's `for` duration (ten minutes, shortened tenfold) plus one scrape.
 const QUIET: Duration = Duration::from_secs(66);
 const FIRES: Duration = Duration::from_mins(2);
 
 /// An alert with its severity.
 type Expected = (&'static str, &'static str);
 
-/// What tells of single servers, and of consumers: all of it at once.
+/// The alerts for single servers and for consumers, whose faults are injected together.
 const FIRST: &[Expected] = &[
     ("RocketMQConsumersBehind", "critical"),
     ("RocketMQConsumersGone", "critical"),
@@ -99,7 +99,7 @@ fn down(pod: &Entry) {
     pod.kill();
 }
 
-/// Returns the folder of each broker's volume with the name of its Pod.
+/// Returns each broker's Pod name and volume directory.
 fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
     let prefix = format!("{}-{GROUP}-", release.namespace);
     let volumes = release.objects.iter().filter(|object| object["kind"] == "PersistentVolume");
@@ -118,7 +118,7 @@ fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
     Ok(disks)
 }
 
-/// Writes to a disk until it is as full as wanted.
+/// Fills a disk up to [`FULL_RATIO`].
 fn fill(folder: &Path) -> Result<()> {
     let mut file = std::fs::File::create(folder.join("somebody-elses-backup"))?;
     let chunk = vec![0; 1 << 20];
@@ -134,14 +134,14 @@ fn usage(folder: &Path) -> Result<f64> {
     Ok(1.0 - disk.blocks_free() as f64 / disk.blocks() as f64)
 }
 
-/// Prometheus, and what it may say.
+/// Prometheus, and the alerts that may fire.
 struct Watch {
     prometheus: Prometheus,
     known: Vec<Expected>,
 }
 
 impl Watch {
-    /// Fails when an alert fires that no fault explains.
+    /// Returns the firing alerts. Fails if one of them is unexpected.
     fn firing(&self) -> Result<BTreeSet<Firing>> {
         let firing = self.prometheus.firing()?;
         let is_known = |alert: &Firing| self.known.contains(&(&alert.name, &alert.severity));
@@ -159,7 +159,7 @@ impl Watch {
         Ok(())
     }
 
-    /// Waits until all of these fire, too.
+    /// Waits until these additional alerts fire.
     fn fires(&mut self, expected: &[Expected], measured: &mut Measured) -> Result<()> {
         let begin = Instant::now();
         self.known.extend(expected);

@@ -1,4 +1,4 @@
-//! A cluster that Prometheus watches: every series is there, no alert fires while all is well, and each does on its fault.
+//! Monitoring with a real Prometheus: every queried series exists, and each alert fires only for its own fault.
 
 mod faults;
 
@@ -20,7 +20,8 @@ use crate::tools::Tool;
 
 pub const SERIES: Scenario = Scenario {
     name: "series",
-    about: "a live scrape has every series of alerts and dashboard, each panel has data, and a series that is made up is missed",
+    about: "a live scrape has every series that alerts and panels query, each panel has data, and a nonexistent series \
+            is detected",
     extent: Extent::All,
     tools: &[FIVE, Tool::Prometheus],
     run: series,
@@ -28,7 +29,7 @@ pub const SERIES: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "alerts",
-    about: "the real Prometheus finds all well in monitored.yaml, and fires each alert on the fault that it names",
+    about: "a real Prometheus fires no alert for a healthy monitored.yaml, and fires each alert for its own fault",
     extent: Extent::All,
     tools: &[FIVE, Tool::Prometheus],
     run: faults::run,
@@ -36,7 +37,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 const MONITORED: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];
 
-/// The smallest cluster that has them all.
+/// The smallest cluster that exports every series.
 const SMALL: &str =
     "mode=standalone,broker.replicas=1,namesrv.replicas=1,proxy.replicas=1,console.enabled=false,toolbox.enabled=false";
 
@@ -50,7 +51,7 @@ fn series(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     boot_groups(&release, &[GROUP], 1, measured)?;
     let prometheus = Assertion::Alerts.holds_if(Prometheus::start(&release))?;
     let traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    // A cluster with controllers has other rules, made of the same series.
+    // Controller mode has additional rules, which use the same series.
     let all = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panels(&release.objects)?;
     queries.extend(alerts(&all)?);
@@ -62,7 +63,7 @@ fn series(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// The mutant: a check that passes whatever it is given proves nothing.
+/// Negative control: the check must fail for a series that does not exist.
 fn misses_what_is_made_up(prometheus: &Prometheus, queries: &[String]) -> Result<()> {
     let made_up: Vec<String> = queries.iter().map(|query| query.replace("_lag_messages{", "_lag{")).collect();
     ensure!(made_up != queries, "no query has the series that is to be renamed");
@@ -91,7 +92,7 @@ fn have_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the names of all series in queries: each stands before a brace.
+/// Returns the metric names in the queries. Each name precedes a `{`.
 fn names(queries: &[String]) -> BTreeSet<String> {
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let pieces =

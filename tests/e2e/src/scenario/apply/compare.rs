@@ -1,9 +1,9 @@
-//! Rendered against live, and live against live.
+//! Compares rendered objects with live objects, and live objects before and after an apply.
 
 use anyhow::{Result, ensure};
 use serde_json::Value;
 
-/// Fails when a rendered field is not in the live object, or has another value there: Argo CD would show a difference.
+/// Fails if a rendered field is missing or different in the live object, which Argo CD would show as a diff.
 pub fn ensure_holds(rendered: &[Value], live: &[Value]) -> Result<()> {
     let pairs = rendered.iter().zip(live);
     let differences: Vec<String> = pairs.flat_map(|(rendered, live)| differences(rendered, live)).collect();
@@ -36,9 +36,9 @@ fn walk(rendered: &Value, live: &Value, path: &str, found: &mut Vec<String>) {
     }
 }
 
-/// Fails when a field is gone or has another value, or when the applying manager has changed anything.
+/// Fails if a second apply has removed or changed a field, or updated its `managedFields` entry.
 ///
-/// Fields that controllers add in between are theirs.
+/// Fields that controllers add in between are ignored.
 pub fn ensure_same(before: &[Value], after: &[Value]) -> Result<()> {
     for (before, after) in before.iter().zip(after) {
         let (before, after) = (applied(before), applied(after));
@@ -48,7 +48,8 @@ pub fn ensure_same(before: &[Value], after: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Returns what appliers write of an object: without status, and with the times of their own changes only.
+/// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of non-apply
+/// operations.
 fn applied(object: &Value) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {

@@ -1,4 +1,4 @@
-//! What the checks of this scenario must notice.
+//! Negative controls: faults that the checks of this scenario must detect.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use crate::world::World;
 
 const NAMESPACE: &str = "controls";
 
-/// Plants a difference, an unknown field and a Pod that warrants a warning.
+/// Injects a live difference, an unknown field and a Pod Security violation.
 pub fn prove(world: &World) -> Result<()> {
     world.create_namespace(NAMESPACE)?;
     let objects = manifest::render(&world.tools, Release::NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;

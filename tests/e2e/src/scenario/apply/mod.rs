@@ -1,6 +1,7 @@
-//! Every example, taken by the API server: strictly, without a warning, twice without a change, and changed in place.
+//! The API server accepts every example without warnings. Applying it again changes nothing, and it can be updated in
+//! place.
 //!
-//! All nodes are closed meanwhile, so that no Pod starts: only the objects are judged.
+//! All nodes are cordoned, so that no Pod starts: only the objects are checked.
 
 pub mod compare;
 mod controls;
@@ -27,7 +28,8 @@ use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "apply",
-    about: "the API server accepts every example and hardened stream; one example in five is also applied twice and changed",
+    about: "the API server accepts every example and hardened manifest; one example in five is also applied twice and \
+            updated",
     extent: Extent::Always,
     tools: &[],
     run: |stage, measured| run(stage, measured, 5),
@@ -35,13 +37,13 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const THOROUGH: Scenario = Scenario {
     name: "apply-all",
-    about: "the same, with every example applied twice into a used namespace and changed",
+    about: "`apply`, with every example applied twice to a non-empty namespace and updated",
     extent: Extent::All,
     tools: &[],
     run: |stage, measured| run(stage, measured, 1),
 };
 
-/// One in `sample` examples also goes into a used namespace.
+/// One in `sample` examples is also applied to a namespace that contains other objects.
 fn run(stage: &mut Stage, measured: &mut Measured, sample: usize) -> Result<()> {
     stage.spend()?;
     let world = &stage.world;
@@ -62,7 +64,7 @@ fn run(stage: &mut Stage, measured: &mut Measured, sample: usize) -> Result<()> 
     world.restore_nodes()
 }
 
-/// Returns the paths of all examples, from the project's root.
+/// Returns the paths of all examples, relative to the repository root.
 pub fn examples(world: &World) -> Result<Vec<String>> {
     let entries = std::fs::read_dir(world.tools.project.join("examples"))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
@@ -73,7 +75,7 @@ pub fn examples(world: &World) -> Result<Vec<String>> {
     Ok(examples)
 }
 
-/// By the real kubectl, as a user does it.
+/// Applies an example to an empty namespace with `kubectl`, as a user would.
 fn in_empty_namespace(world: &World, example: &str, namespace: &str) -> Result<()> {
     let mut objects = manifest::render(&world.tools, Release::NAME, namespace, &["-f", example])?;
     world.create_namespace_for(&objects, namespace)?;
@@ -96,7 +98,7 @@ fn in_used_namespace(world: &World, example: &str, namespace: &str) -> Result<()
     world.vacate_namespace(namespace)
 }
 
-/// Others live in a used namespace: another cluster of ours, and objects of a user.
+/// Creates unrelated objects in the namespace: another release, a ConfigMap and a Service.
 fn settle_others(world: &World, namespace: &str) -> Result<()> {
     let mut others = manifest::render(&world.tools, "other", namespace, &["-f", "examples/minimal.yaml"])?;
     let metadata = json!({"name": "settings", "namespace": namespace});
@@ -107,7 +109,7 @@ fn settle_others(world: &World, namespace: &str) -> Result<()> {
     apply(world.client(), &others)
 }
 
-/// Applies objects, and returns those that the API server refuses, with its reasons; it takes the others.
+/// Applies all objects, and returns the rejected ones with the API server's reasons.
 pub fn refusals(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, String>> {
     let mut refused = BTreeMap::new();
     for object in objects {
@@ -128,7 +130,7 @@ pub fn apply(client: &Client, objects: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Does what a user types: unknown fields and warnings are errors.
+/// Runs `kubectl apply`, with unknown fields and warnings as errors.
 fn kubectl_apply(world: &World, objects: &[Value]) -> Result<()> {
     let mut kubectl = world.kubectl();
     kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"]);
@@ -144,7 +146,7 @@ fn kubectl_apply(world: &World, objects: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Returns the objects as the API server has them.
+/// Returns the live versions of the objects.
 fn live(client: &Client, objects: &[Value]) -> Result<Vec<Value>> {
     objects.iter().map(|object| client.read(object)).collect()
 }

@@ -1,4 +1,4 @@
-//! The node ports of the original chart, on an API server as it comes.
+//! Applies the original chart's node ports to an API server with the default node port range.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,8 @@ use crate::scenario::{Extent, Scenario};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "stock-node-ports",
-    about: "an API server with its default node ports refuses three-nodes.yaml just where rmq says, and no other example",
+    about: "with the default node port range, the API server rejects the Services of three-nodes.yaml as rmq predicts, \
+            and accepts by-address.yaml",
     extent: Extent::Always,
     tools: &[],
     run,
@@ -40,7 +41,7 @@ fn run(stage: &mut Stage, _: &mut Measured) -> Result<()> {
     Assertion::ApiServer.check(by_address.is_empty(), || format!("by-address.yaml: refused are {by_address:?}"))
 }
 
-/// Applies objects one by one, takes the accepted ones away again, and returns the Services that were refused.
+/// Applies the objects, deletes them again, and returns the Services that were rejected.
 fn refused(plane: &Plane, objects: &[Value]) -> Result<BTreeSet<String>> {
     let refused = super::refusals(&plane.client, objects)?;
     let other = refused.iter().find(|(_, reason)| !reason.contains(REASON));
@@ -54,7 +55,7 @@ fn is_outside(object: &Value) -> bool {
     ports.filter_map(|port| port["nodePort"].as_u64()).any(|port| !(30_000..=32_767).contains(&port))
 }
 
-/// The example tells rmq of a wider range and gets a hint; without it, rmq refuses.
+/// With the example's wider range, `rmq` prints a hint. With the default range, it reports an error.
 fn rmq_says_so(stage: &Stage) -> Result<()> {
     let tools = &stage.world.tools;
     let hint = manifest::findings(tools, &["-f", "examples/three-nodes.yaml"])?;

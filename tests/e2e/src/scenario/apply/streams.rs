@@ -1,4 +1,4 @@
-//! Hardened streams of others: the API server knows every field that a pass has written.
+//! The API server accepts every field that the hardening passes write into third-party manifests.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -10,10 +10,10 @@ use crate::world::World;
 
 const STREAMS: &str = "tests/data/streams";
 
-/// Kinds of operators, which no API server knows without their definitions.
+/// The API group of the RocketMQ operator, whose CRDs are not installed.
 const OF_OPERATORS: &str = "apiVersion: rocketmq.apache.org/";
 
-/// Dry-runs every hardened stream; returns how many objects were judged.
+/// Dry-runs every hardened manifest file, and returns the number of validated objects.
 pub fn prove(world: &World) -> Result<usize> {
     let mut count = 0;
     let mut namespaces = BTreeSet::new();
@@ -42,7 +42,7 @@ fn hardened(folder: &Path) -> Result<Vec<std::path::PathBuf>> {
     Ok(found)
 }
 
-/// Leaves out the documents that have a kind of an operator.
+/// Removes the YAML documents that are custom resources of the operator.
 fn without_operators(stream: &str) -> String {
     let mut documents: Vec<String> = Vec::new();
     for line in stream.split_inclusive('\n') {
@@ -60,7 +60,7 @@ fn named_namespaces(stream: &str) -> impl Iterator<Item = &str> {
     rests.map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
 }
 
-/// Returns how many objects the API server would take; an unknown field or a warning is an error.
+/// Returns how many objects pass a server-side dry run. An unknown field or a warning is an error.
 fn dry_run(world: &World, stream: &str) -> Result<usize> {
     let file = world.scratch.path("stream.yaml");
     std::fs::write(&file, stream)?;
@@ -72,7 +72,7 @@ fn dry_run(world: &World, stream: &str) -> Result<usize> {
     Ok(count)
 }
 
-/// A field that a pass would have misspelt is refused.
+/// Negative control: the API server must reject a misspelt field.
 fn planted(world: &World, stream: &str) -> Result<()> {
     let broken = stream.replacen("seccompProfile:", "seccompProfiles:", 1);
     ensure!(broken != stream, "no pass has written a seccompProfile");

@@ -1,4 +1,4 @@
-//! Changes of a cluster that is there: nothing is refused, no name and no port moves.
+//! Updates of an existing release are accepted, and keep all names and ports.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use crate::manifest;
 use crate::release::Release;
 use crate::world::World;
 
-/// Applies one change after the other on top of what is there.
+/// Applies a series of cumulative changes to an installed example.
 pub fn prove(world: &World, namespace: &str, example: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| manifest::is_broker_group(object)).count();
     let more = format!("broker.groups={}", groups + 1);
@@ -30,7 +30,7 @@ pub fn prove(world: &World, namespace: &str, example: &str, objects: &[Value]) -
     Ok(())
 }
 
-/// Fails when an object is gone or one of its ports has another number. A Job runs once, and the next one has another name.
+/// Fails if an object disappears or changes its ports or selector. Jobs are exempt, because each gets a new name.
 fn nothing_moves(before: &[Value], after: &[Value]) -> Result<()> {
     let name = |object: &Value| format!("{} {}", object["kind"], object["metadata"]["name"]);
     let after: BTreeMap<String, &Value> = after.iter().map(|object| (name(object), object)).collect();

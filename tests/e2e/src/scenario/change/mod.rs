@@ -37,7 +37,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     measured.notes.push(format!("rmq plan: {}", Plan::ask(&world.tools, &files, &[])?.summary));
     let small = manifest::small_values(&world.tools).display().to_string();
     let [old, new] = files.map(|file| {
-        // What the files say counts more than the size of a test.
+        // The user's values override the test sizing.
         let arguments = ["-f", &small, "-f", &file.display().to_string()];
         let objects = manifest::render(&world.tools, Release::NAME, NAMESPACE, &arguments)?;
         let release = Release::of_others(world, NAMESPACE, objects);
@@ -128,9 +128,9 @@ fn in_sync(release: &Release) -> Result<usize> {
     faults::whole(release, GROUP, members).map(|()| members)
 }
 
-/// Changes a cluster while a client sends and reads, and waits until every server is as it was applied last.
+/// Applies a change while a client produces and consumes, and waits until all rollouts are complete.
 ///
-/// What became of the messages is measured however the change ends.
+/// The messages are verified even if a rollout fails.
 pub fn under_load(
     release: &Release,
     what: &str,

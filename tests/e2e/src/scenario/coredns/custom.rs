@@ -1,4 +1,4 @@
-//! What distributions have for names of others: the printed object, where CoreDNS finds it.
+//! Tests the objects that `rmq coredns custom` prints for each distribution.
 
 use std::process::Stdio;
 
@@ -11,11 +11,11 @@ use crate::progress::say;
 use crate::report::assertion::Assertion;
 use crate::together;
 
-/// A distribution whose CoreDNS imports keys of a `ConfigMap`.
+/// The distributions, with strategies, whose CoreDNS imports keys of a ConfigMap.
 const IMPORTING: [(&str, &str); 5] =
     [("k3s", "zone"), ("k3s", "rewrite"), ("aks", "zone"), ("aks", "hosts"), ("aks", "rewrite")];
 
-/// One whose Corefile is replaced as a whole.
+/// The distributions, with strategies, whose whole Corefile is replaced.
 const WHOLE: [(&str, &str); 6] = [
     ("kubeadm", "hosts"),
     ("kubeadm", "zone"),
@@ -76,7 +76,7 @@ fn lead(strategy: &str) -> Lead {
     if strategy == "rewrite" { Lead::Services } else { Lead::Nodes }
 }
 
-/// Returns the object as kubectl reads it.
+/// Parses a manifest with `kubectl`.
 fn read(lab: &Lab, printed: &str) -> Result<Value> {
     let mut kubectl = lab.world.plane.kubectl(&lab.world.tools.kubernetes);
     kubectl.args(["create", "--dry-run=client", "-o", "json", "-f", "-"]).stderr(Stdio::piped());

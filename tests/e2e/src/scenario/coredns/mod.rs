@@ -1,4 +1,4 @@
-//! The real CoreDNS with what `rmq coredns` prints, in the Corefiles that distributions install.
+//! Runs the output of `rmq coredns` on a real CoreDNS, with the stock Corefiles of several distributions.
 
 mod custom;
 mod node_local;
@@ -23,7 +23,8 @@ use server::Server;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "coredns",
-    about: "the Corefiles of eight distributions and two of ours run with our names merged in, and all else is answered as before",
+    about: "eight stock and two custom Corefiles resolve the merged broker names, and answer all other queries as \
+            before",
     extent: Extent::Always,
     tools: &[],
     run,
@@ -32,15 +33,15 @@ pub const SCENARIO: Scenario = Scenario {
 const NAMESPACE: &str = "names";
 const KNOWN: Duration = Duration::from_secs(30);
 
-/// What every part of the scenario needs.
+/// The fixture that all parts of the scenario share.
 struct Lab<'a> {
     world: &'a World,
     release: Release,
-    /// What CoreDNS forwards to: it knows `upstream.example`.
+    /// The upstream resolver, which serves `upstream.example`.
     upstream: Server,
 }
 
-/// A name of the cluster, with what it must lead to.
+/// A broker's host name, with the node and Service addresses to which it can resolve.
 struct Named {
     name: String,
     node: Ipv4Addr,
@@ -59,7 +60,7 @@ fn run(stage: &mut Stage, _: &mut Measured) -> Result<()> {
 }
 
 impl<'a> Lab<'a> {
-    /// Names need Services and nothing behind them, so nothing else of the example is applied.
+    /// Applies only the example's Services, because name resolution needs no Pods.
     fn new(stage: &'a Stage) -> Result<Self> {
         let world = &stage.world;
         let release = Release::prepared(world, NAMESPACE, &["-f", "examples/three-nodes.yaml"], |objects| {
@@ -81,7 +82,7 @@ impl<'a> Lab<'a> {
         NODES.into_iter().enumerate().map(name).collect()
     }
 
-    /// Starts CoreDNS with files of its folder, `Corefile` among them, and waits until it knows the API server.
+    /// Starts CoreDNS with these config files, including `Corefile`, and waits until it has synced with the API server.
     fn start(&self, name: &str, files: &[(&str, &str)]) -> Result<Server> {
         let server = Server::start(self.world, name, files, Some(self.upstream.address()))?;
         wait_for(&format!("Service of the API server in CoreDNS {name}"), KNOWN, || {
@@ -91,7 +92,7 @@ impl<'a> Lab<'a> {
         Ok(server)
     }
 
-    /// Returns what a command of `rmq coredns` prints about the cluster.
+    /// Runs an `rmq coredns` command with the release's values, and returns its stdout.
     fn told(&self, words: &[&str], stdin: &str) -> Result<String> {
         let values = self.release.arguments().iter().map(String::as_str);
         let words: Vec<&str> =
@@ -106,7 +107,7 @@ impl<'a> Lab<'a> {
     }
 }
 
-/// Nothing but one name is known outside.
+/// The Corefile of the upstream resolver, which resolves only one name.
 const UPSTREAM: &str = "\
 www.upstream.example:53 {
     hosts {

@@ -1,4 +1,4 @@
-//! `NodeLocal DNSCache`: a second CoreDNS in front, which asks the first one for names of the cluster domain alone.
+//! `NodeLocal DNSCache`: a caching CoreDNS that forwards only the cluster domain to the central one.
 
 use std::net::Ipv4Addr;
 
@@ -14,7 +14,7 @@ pub fn prove(lab: &Lab, names: &[Named]) -> Result<()> {
 }
 
 fn both_are_asked(lab: &Lab, names: &[Named]) -> Result<()> {
-    // This one logs every question.
+    // This Corefile logs every query.
     let told = lab.told(&["merge", "-"], &lab.stock("ack")?)?;
     let central = lab.start("central", &[("Corefile", &told)])?;
     names_lead(&central, names, Lead::Nodes)?;
@@ -30,7 +30,7 @@ fn both_are_asked(lab: &Lab, names: &[Named]) -> Result<()> {
     let question = |name: &str| format!("\"A IN {name}. ");
     let asked = names.first().map(|named| question(&named.name)).context("no name")?;
     let so_far = central.logged(&asked);
-    // CoreDNS knows the names, and nobody asks it.
+    // The central CoreDNS has the names, but the cache does not forward these queries to it.
     names_lead(&plain, names, Lead::Nowhere).context("it must not know what CoreDNS was told")?;
     ensure!(central.logged(&asked) == so_far, "CoreDNS was asked, although nothing says so");
     let merged = lab.told(&["merge", "--nodelocaldns", "-"], &stock)?;
@@ -42,7 +42,7 @@ fn both_are_asked(lab: &Lab, names: &[Named]) -> Result<()> {
     same_for_others(&before, &others(&forwarding)?)
 }
 
-/// Puts addresses in the places that the program of `NodeLocal DNSCache` fills: its own, and that of `CoreDNS`.
+/// Fills in the placeholders as `NodeLocal DNSCache` does, with the cache's address and that of the central CoreDNS.
 fn placed(text: &str, own: &str, central: &str) -> String {
     text.replace("__PILLAR__LOCAL__DNS__ __PILLAR__DNS__SERVER__", own)
         .replace("__PILLAR__LOCAL__DNS__", own)

@@ -1,4 +1,4 @@
-//! What is asked of a CoreDNS, and what it answers.
+//! DNS queries, and checks of their responses.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use super::Named;
 use super::server::Server;
 
-/// What has nothing to do with the names of the cluster.
+/// Queries that are unrelated to the brokers' names.
 const OTHERS: [(&str, &str); 10] = [
     ("kubernetes.default.svc.cluster.local", "A"),
     ("kubernetes.default.svc.cluster.local", "AAAA"),
@@ -22,7 +22,7 @@ const OTHERS: [(&str, &str); 10] = [
     ("node1", "A"),
 ];
 
-/// An answer: whether there is such a name, and the records.
+/// A DNS response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// `NOERROR`, `NXDOMAIN`, `SERVFAIL` and others.
@@ -32,12 +32,12 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Reads what dig prints with `+comments +answer`.
+    /// Parses the output of `dig +comments +answer`.
     pub fn read(printed: &str) -> Result<Self> {
         let status = printed.lines().find_map(|line| line.split_once("status: ")?.1.split_once(','));
         let (status, _) = status.with_context(|| format!("no answer:\n{printed}"))?;
         let lines = printed.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
-        // The time to live of a cached record differs from moment to moment.
+        // Omit the TTL, which counts down for a cached record.
         let record = |line: &str| {
             let words: Vec<&str> = line.split_whitespace().collect();
             let rest = words.get(3..).unwrap_or_default().join(" ");
@@ -47,12 +47,12 @@ impl Answer {
     }
 }
 
-/// Returns the answers to everything that is not ours.
+/// Returns the responses to the unrelated queries.
 pub fn others(server: &Server) -> Result<Vec<Answer>> {
     OTHERS.iter().map(|(name, kind)| server.ask(name, kind)).collect()
 }
 
-/// Fails unless the answers are those of before.
+/// Fails if a response to an unrelated query has changed.
 pub fn same_for_others(before: &[Answer], after: &[Answer]) -> Result<()> {
     for (((name, kind), before), after) in OTHERS.iter().zip(before).zip(after) {
         ensure!(before == after, "{name} {kind}: {before:?} before, {after:?} after");
@@ -60,7 +60,7 @@ pub fn same_for_others(before: &[Answer], after: &[Answer]) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless the server answers, and knows what every server knows.
+/// Fails unless the responses to the unrelated queries are those of a working cluster DNS.
 pub fn is_whole(others: &[Answer]) -> Result<()> {
     let by = |name: &str| OTHERS.iter().position(|(asked, _)| *asked == name).and_then(|at| others.get(at));
     for (name, status, record) in [
@@ -77,18 +77,18 @@ pub fn is_whole(others: &[Answer]) -> Result<()> {
     Ok(())
 }
 
-/// Where the names of the cluster lead.
+/// What the brokers' names resolve to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lead {
-    /// To the addresses of the nodes.
+    /// Node addresses.
     Nodes,
-    /// To Services.
+    /// Cluster IPs.
     Services,
-    /// Nowhere.
+    /// NXDOMAIN.
     Nowhere,
 }
 
-/// Fails unless the names lead there, and have no other address.
+/// Fails unless each name resolves to exactly the expected address.
 pub fn names_lead(server: &Server, names: &[Named], lead: Lead) -> Result<()> {
     for named in names {
         let want = match lead {
@@ -107,7 +107,7 @@ pub fn names_lead(server: &Server, names: &[Named], lead: Lead) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless an address leads back to a name, or to none.
+/// Fails unless the reverse lookup of a node address returns the broker's name exactly when `expected` is true.
 pub fn leads_back(server: &Server, named: &Named, wanted: bool) -> Result<()> {
     let reverse = reverse(named.node);
     let answer = server.ask(&reverse, "PTR")?;

@@ -1,4 +1,4 @@
-//! One CoreDNS as a Pod has it: its own network, its own `/etc/coredns`, an account of the API server.
+//! Runs CoreDNS as in a Pod, with its own network namespace, `/etc/coredns` and service account.
 
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
@@ -18,10 +18,10 @@ use crate::world::World;
 
 const FOLDER: &str = "/etc/coredns";
 const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// The plugin `kubernetes` waits for the API server for 5 s, and a dozen start at once.
+/// The `kubernetes` plugin waits up to 5 s for the API server, and a dozen servers start at once.
 const START: Duration = Duration::from_mins(1);
 
-/// A running CoreDNS; ended when dropped.
+/// A running CoreDNS. Dropping it kills the process.
 pub struct Server {
     container: Container,
     host: Host,
@@ -30,12 +30,12 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts it with the files of its folder, `Corefile` among them, and waits until it answers.
+    /// Starts CoreDNS with these config files, including `Corefile`, and waits until it responds.
     pub fn start(world: &World, name: &str, files: &[(&str, &str)], upstream: Option<Ipv4Addr>) -> Result<Self> {
         Self::start_at(world, name, &|_| owned(files), upstream)
     }
 
-    /// Does the same with files that depend on its address.
+    /// Like [`Self::start`], with files that depend on the server's address.
     pub fn start_at(
         world: &World,
         name: &str,
@@ -47,13 +47,13 @@ impl Server {
             if let Some(code) = server.container.ended()? {
                 bail!("CoreDNS {name} has ended with {code}:\n{}", server.log_end());
             }
-            // Before its server blocks are ready nobody answers.
+            // CoreDNS does not respond until its server blocks are ready.
             Ok(server.ask("up.upstream.example", "A").ok())
         })?;
         Ok(server)
     }
 
-    /// Returns what a CoreDNS says that ends by itself.
+    /// Starts a CoreDNS that must exit at startup, and returns the tail of its log.
     pub fn refusal(world: &World, name: &str, files: &[(&str, &str)]) -> Result<String> {
         let mut server = Self::launch(world, name, &|_| owned(files), None)?;
         wait_for(&format!("end of CoreDNS {name}"), START, || server.container.ended())?;
@@ -90,7 +90,7 @@ impl Server {
             mounts: vec![mount(&folder, FOLDER), mount(&account, ACCOUNT), mount(&world.tools.kubernetes, &programs)],
             network_files,
             read_only: false,
-            // It listens on port 53.
+            // Binding port 53 requires root.
             identity: Identity {
                 user: 0,
                 group: 0,
@@ -111,19 +111,18 @@ impl Server {
         Ok(Self { container, host, folder, log })
     }
 
-    /// Returns its address.
     pub fn address(&self) -> Ipv4Addr {
         self.host.address()
     }
 
-    /// Puts another Corefile in place of the one that it runs with.
+    /// Replaces the Corefile atomically.
     pub fn replace(&self, corefile: &str) -> Result<()> {
         let new = self.folder.join("Corefile.new");
         std::fs::write(&new, corefile)?;
         std::fs::rename(&new, self.folder.join("Corefile")).context("cannot replace the Corefile")
     }
 
-    /// Asks it.
+    /// Sends a DNS query.
     pub fn ask(&self, name: &str, kind: &str) -> Result<Answer> {
         let mut dig = Command::new("dig");
         dig.arg(format!("@{}", self.address())).args(["+time=2", "+tries=3", "+noall", "+comments", "+answer"]);
@@ -131,7 +130,7 @@ impl Server {
         Answer::read(&String::from_utf8_lossy(&printed))
     }
 
-    /// Returns how many lines of its log hold a text.
+    /// Counts the log lines that contain this text.
     pub fn logged(&self, text: &str) -> usize {
         process::tail(&self.log, usize::MAX).lines().filter(|line| line.contains(text)).count()
     }

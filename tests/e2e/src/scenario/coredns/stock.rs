@@ -1,4 +1,4 @@
-//! The Corefiles of distributions, with the names merged into them by each strategy, and taken out again.
+//! Merges the brokers' names into each stock Corefile with each strategy, and removes them again.
 
 use std::time::Duration;
 
@@ -11,12 +11,12 @@ use crate::progress::say;
 use crate::report::assertion::Assertion;
 use crate::together;
 
-/// A Corefile, the strategies that it can take, and those that must be refused, each with the code of the finding.
+/// A stock Corefile, its supported strategies, and the rejected strategies with their finding codes.
 struct Stock {
     name: &'static str,
     strategies: &'static [&'static str],
     refused: &'static [(&'static str, &'static str)],
-    /// Addresses lead back to names with the strategy `hosts`.
+    /// Whether reverse lookups work with the `hosts` strategy.
     leads_back: bool,
 }
 
@@ -28,7 +28,7 @@ const fn but_hosts(name: &'static str) -> Stock {
     Stock { strategies: &["zone", "rewrite"], refused: &[("hosts", UNSEEN)], ..every(name) }
 }
 
-/// The result depends on what cannot be seen from the Corefile.
+/// The result depends on content outside the Corefile.
 const UNSEEN: &str = "RMQ034";
 const UNFIT: &str = "RMQ038";
 
@@ -36,21 +36,21 @@ const EVERY: &[&str] = &["hosts", "zone", "rewrite"];
 
 const ALL: [Stock; 10] = [
     every("kubeadm"),
-    // Its hosts block reads a file.
+    // Its `hosts` block reads a file.
     but_hosts("k3s"),
     every("rke2"),
     every("kubespray"),
     every("ack"),
-    // What is imported may have a hosts block.
+    // An imported file may contain a `hosts` block.
     but_hosts("aks"),
     every("eks"),
     every("tke"),
     Stock { leads_back: false, ..every("private-hosts") },
-    // The same, and the server block that would answer cannot ask for Services.
+    // As for `aks`. In addition, the responsible server block cannot resolve Services.
     Stock { strategies: &["zone"], refused: &[("hosts", UNSEEN), ("rewrite", UNFIT)], ..every("imports") },
 ];
 
-/// The files beside a Corefile.
+/// The additional file that the Corefile of k3s reads.
 const NODE_HOSTS: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n");
 
 pub fn prove(lab: &Lab, names: &[Named]) -> Result<()> {
@@ -75,7 +75,7 @@ fn merged(lab: &Lab, names: &[Named], stock: &Stock) -> Result<()> {
     Ok(())
 }
 
-/// Runs the Corefile as it is: our names must lead nowhere.
+/// Runs the unmodified Corefile, in which the brokers' names must not resolve. Returns the baseline responses.
 fn as_it_was(lab: &Lab, names: &[Named], name: &str, text: &str) -> Result<Vec<Answer>> {
     let server = lab.start(name, &[("Corefile", text), NODE_HOSTS])?;
     names_lead(&server, names, Lead::Nowhere)?;
@@ -98,7 +98,7 @@ fn by_strategy(lab: &Lab, names: &[Named], stock: &Stock, strategy: &str, text: 
     names.iter().try_for_each(|named| leads_back(&server, named, is_back))
 }
 
-/// CoreDNS looks at its Corefile every 30 s, and here every 2 s; nothing else of it is changed.
+/// Tests live reloads. The only change to the Corefile is a reload interval of 2 s instead of 30 s.
 fn while_it_runs(lab: &Lab, names: &[Named]) -> Result<()> {
     let text = lab.stock("kubeadm")?.replace("    reload\n", "    reload 2s 1s\n");
     let server = lab.start("live", &[("Corefile", &text)])?;
@@ -106,7 +106,7 @@ fn while_it_runs(lab: &Lab, names: &[Named]) -> Result<()> {
     let before = others(&server)?;
     for (corefile, lead) in [(lab.told(&["merge", "-"], &text)?, Lead::Nodes), (text, Lead::Nowhere)] {
         server.replace(&corefile)?;
-        // A name that was not there is remembered for 30 s, but a new configuration has a new cache.
+        // NXDOMAIN is cached for 30 s, but a reload clears the cache.
         wait_for("new Corefile", Duration::from_secs(15), || Ok(names_lead(&server, names, lead).ok()))
             .with_context(|| format!("{lead:?}"))?;
         same_for_others(&before, &others(&server)?)?;

@@ -1,4 +1,4 @@
-//! Corefiles that are wrong, so that it is seen that CoreDNS can say so.
+//! Negative controls: invalid Corefiles must cause visible failures.
 
 use anyhow::{Result, ensure};
 
@@ -20,7 +20,7 @@ pub fn prove(lab: &Lab) -> Result<()> {
     without_fallthrough(lab)
 }
 
-/// What every snippet ends with is what keeps the other names alive.
+/// Checks that other names stop resolving without the `fallthrough` at the end of each snippet.
 fn without_fallthrough(lab: &Lab) -> Result<()> {
     let merged = lab.told(&["merge", "-"], &lab.stock("kubeadm")?)?;
     let closed = merged.replacen("        fallthrough\n", "", 1);

@@ -1,4 +1,4 @@
-//! What must be true of the hardened chart, each held against one assertion; the first that fails ends the checks.
+//! The checks of the hardened chart, each with its own assertion. They stop at the first failure.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -25,29 +25,29 @@ use crate::scenario::stage::{self, GROUP};
 use crate::scenario::traffic::{From, Traffic};
 use crate::world::{NODES, World};
 
-/// The scheduler needs a second.
+/// Scheduling normally takes a second.
 const SCHEDULED: Duration = Duration::from_secs(30);
 
-/// What the brokers are told in their files, and must have read.
+/// Settings from the brokers' config files, which must be in effect.
 const SETTINGS: [&str; 3] = ["fileReservedTime=96", "mappedFileSizeCommitLog=16777216", "maxHashSlotNum=10000"];
-/// What 4.9.7 does not read.
+/// Keys that RocketMQ 4.9.7 does not read.
 const UNKNOWN: [&str; 3] = ["storePathConsumerQueue=", "maxHashSlotsNum=", "enableControllerMode="];
 
-/// The user of the image.
+/// The UID of the RocketMQ image.
 const IMAGE_USER: u32 = 3000;
 
-/// The chart with some passes, in a namespace of its own.
+/// The chart after some hardening passes, in its own namespace.
 pub struct Candidate {
     release: Release,
-    /// What is applied.
+    /// The manifests to apply.
     stream: String,
-    /// The same with another setting in the brokers' files.
+    /// The same manifests with one changed broker setting.
     changed: String,
-    /// Whom the brokers run as: a pass takes nobody what root has written.
+    /// The brokers' expected UID. Hardening keeps root brokers as root, so that they can access their existing files.
     broker_user: u32,
 }
 
-/// Without hardening, members share a node when there is but one: what [`Candidate`] finds is no accident.
+/// Negative control: without hardening, all brokers are scheduled on the only available node.
 pub fn may_share_a_node(world: &Arc<World>) -> Result<()> {
     let namespace = "shared-node";
     let classic = stream::rendered(&Helm::three(world)?, namespace, "broker.runAsRoot=true")?;
@@ -76,7 +76,7 @@ fn close_all_but_one(world: &World) -> Result<()> {
 }
 
 impl Candidate {
-    /// Renders and hardens the chart, and applies nothing yet.
+    /// Renders and hardens the chart, without applying it.
     pub fn new(world: &Arc<World>, namespace: &str, user: &str, passes: Passes) -> Result<Self> {
         let helm = Helm::four(world)?;
         let classic = stream::rendered(&helm, namespace, user)?;
@@ -93,7 +93,7 @@ impl Candidate {
         })
     }
 
-    /// Carries out the checks for which nothing has to run, with all nodes closed but one, and opens the others.
+    /// Runs the checks that need no running server, with only one schedulable node. Then uncordons the others.
     pub fn is_taken_and_placed(&self) -> Result<()> {
         close_all_but_one(&self.release.world)?;
         self.holds(Assertion::ApiServer, Self::applied_twice)?;
@@ -102,7 +102,7 @@ impl Candidate {
         self.release.world.restore_nodes()
     }
 
-    /// Carries every check out.
+    /// Runs all checks.
     pub fn judge(mut self, measured: &mut Measured) -> Result<()> {
         self.is_taken_and_placed()?;
         self.release.applied = Instant::now();
@@ -123,7 +123,7 @@ impl Candidate {
         Ok(())
     }
 
-    /// What was rendered is what the server has, and the second time changes nothing.
+    /// The live objects match the rendered ones, and a second apply changes nothing.
     fn applied_twice(&self) -> Result<()> {
         let (world, objects) = (&self.release.world, &self.release.objects);
         let live = || objects.iter().map(|object| world.client().read(object)).collect::<Result<Vec<Value>>>();
@@ -134,7 +134,7 @@ impl Candidate {
         compare::ensure_same(&once, &live()?)
     }
 
-    /// With a single open node one broker starts, and the scheduler says why the others do not.
+    /// With one schedulable node, one broker is scheduled, and anti-affinity keeps the other two Pending.
     fn one_member_on_one_node(&self) -> Result<()> {
         let waiting = wait_for("one broker with a node and two without", SCHEDULED, || {
             self.release.world.check()?;
@@ -148,7 +148,7 @@ impl Candidate {
         Ok(())
     }
 
-    /// Another setting in a mounted file is another Pod template.
+    /// A change in a mounted config file changes the Pod template.
     fn changed_file_restarts(&self) -> Result<()> {
         let would = stream::would_apply(&self.release.world, &self.changed)?;
         let would = &find(&would, "StatefulSet", GROUP)?["spec"]["template"];
@@ -166,7 +166,7 @@ impl Candidate {
         Ok(())
     }
 
-    /// Returns the three running Pods of a component; the name servers start one after the other.
+    /// Waits for the three running Pods of a component. Name servers start sequentially.
     fn pods_of(&self, component: &str) -> Result<Vec<Arc<Entry>>> {
         wait_for(&format!("three running Pods of {component}"), SCHEDULED, || {
             let pods = self.release.pods(component);
@@ -174,7 +174,7 @@ impl Candidate {
         })
     }
 
-    /// The kernel tells whom each server runs as, and what it may do.
+    /// Checks each server's user and privileges in /proc.
     fn servers_have_no_more_rights(&self) -> Result<()> {
         for (component, user) in [("namesrv", IMAGE_USER), ("broker", self.broker_user)] {
             for pod in self.pods_of(component)? {
@@ -188,7 +188,7 @@ impl Candidate {
         Ok(())
     }
 
-    /// Each broker has read what its file says, and its file says nothing that it does not read.
+    /// Each broker has applied the settings in its config file, and has no unsupported key.
     fn settings_arrive(&self) -> Result<()> {
         self.release.cluster(|cluster| {
             let server = cluster.name_servers().first().copied().context("no name server")?;
@@ -207,7 +207,7 @@ impl Candidate {
         })
     }
 
-    /// Messages from outside come in over the node ports that the routes name.
+    /// An external client can produce through the advertised node ports.
     fn outside_sends(&self, topic: &str) -> Result<()> {
         let mut hosts = String::new();
         for pod in self.release.pods("broker") {
@@ -221,7 +221,7 @@ impl Candidate {
         Ok(())
     }
 
-    /// The leader's node is drained while messages come in; a second one is not given up.
+    /// Drains the master's node under load. The PodDisruptionBudget must block the drain of a second node.
     fn drain(&self, mut traffic: Traffic, measured: &mut Measured) -> Result<()> {
         let (release, world) = (&self.release, &self.release.world);
         traffic.flows()?;
@@ -259,7 +259,7 @@ fn ended_by_itself(release: &Release, pod: &Entry, took: Duration, measured: &mu
     })
 }
 
-/// Returns what the kernel tells otherwise than the `security` pass has written. Who stays root keeps the rest too.
+/// Returns the restrictions of the `security` pass that a process lacks. For root, only the UID is checked.
 fn missing_rights(status: &str, mounts: &str, user: u32) -> Vec<String> {
     let field = |name: &str| {
         let value = status.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));

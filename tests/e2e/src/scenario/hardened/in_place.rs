@@ -1,4 +1,4 @@
-//! A release of the chart that runs and has messages is hardened in place.
+//! Hardens a running release of the chart that already stores messages.
 
 use std::time::{Duration, Instant};
 
@@ -20,7 +20,8 @@ use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened-in-place",
-    about: "a running release of that chart is hardened: every server restarts, keeps its node, and nothing is lost",
+    about: "a running third-party release is hardened: every server restarts, brokers keep their nodes, and no message \
+            is lost",
     extent: Extent::All,
     tools: &[Tool::Helm],
     run,
@@ -30,7 +31,7 @@ const NAMESPACE: &str = "in-place";
 const SPARED: &str = "spared";
 const MESSAGES: u32 = 500;
 
-/// Three brokers, each of which is waited for 30 s in vain.
+/// Each of the three old brokers ignores SIGTERM for its 30 s grace period.
 const ROLLED: &str = "--timeout=300s";
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -53,9 +54,10 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     world.clear_namespace(NAMESPACE)
 }
 
-/// Brokers whose messages go with their Pods keep running while the rest is hardened, and so does whoever sends.
+/// Checks that hardening does not restart brokers whose store is ephemeral, and that sending continues.
 ///
-/// Their image is a copy in a private registry, their volume lies where they do not write, and their file names no folder.
+/// Their image is from a private registry, their volume is not mounted at the store, and their config sets no store
+/// path.
 fn spared(stage: &Stage) -> Result<String> {
     let mut measured = Measured::default();
     let world = &stage.world;
@@ -72,7 +74,7 @@ fn spared(stage: &Stage) -> Result<String> {
     let brokers = || release.pods("broker").iter().map(|pod| pod.uid.clone()).collect::<Vec<_>>();
     let before = brokers();
     let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    // Name servers restart: clients keep their routes, and a slow machine has pauses of its own.
+    // Name servers restart. Clients keep their routes, but a slow machine causes pauses of its own.
     traffic.longest_gap = Duration::from_mins(1);
     traffic.flows()?;
     Assertion::ApiServer.holds_if(stream::apply(world, &hardened))?;
@@ -89,7 +91,7 @@ fn spared(stage: &Stage) -> Result<String> {
     Ok(note)
 }
 
-/// Applies the hardened stream and waits until every server is a new one.
+/// Applies the hardened manifests, and waits until every server Pod is replaced.
 fn harden(release: &Release, hardened: &str, measured: &mut Measured) -> Result<()> {
     let world = &release.world;
     let all = || [release.pods("namesrv"), release.pods("broker")].concat();

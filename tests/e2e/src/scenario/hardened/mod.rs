@@ -1,8 +1,8 @@
-//! A stream of a chart in the style of the original one: left alone without `--harden`, made safe with it.
+//! Tests `--harden` on a chart in the style of the original one. Without the flag, the manifests are unchanged.
 //!
-//! tests/e2e/charts/raft is that chart: brokers that Helm starts by a shell, that only prefer to be apart, that no
-//! budget guards, whose node ports are others than their own, whose files hold keys that RocketMQ does not read. A real
-//! Helm renders it, [`stream`] hardens it, and [`checks`] holds the result against an assertion for each pass.
+//! The chart is tests/e2e/charts/raft. Its brokers start through a shell, have only preferred anti-affinity, and have
+//! no PodDisruptionBudget. Their node ports differ from their listen ports, and their config has keys that RocketMQ
+//! ignores. Helm renders the chart, [`stream`] hardens it, and [`checks`] has an assertion for each pass.
 
 mod checks;
 pub mod in_place;
@@ -22,7 +22,8 @@ use stream::Passes;
 
 pub const PLACED: Scenario = Scenario {
     name: "hardened-placed",
-    about: "a chart in the style of the original: untouched without --harden; with it taken twice, and placed right",
+    about: "a third-party chart is unchanged without --harden; with it, applying is idempotent and brokers get \
+            separate nodes",
     extent: Extent::All,
     tools: &[Tool::Helm],
     run: placed,
@@ -30,7 +31,7 @@ pub const PLACED: Scenario = Scenario {
 
 pub const SCENARIO: Scenario = Scenario {
     name: "hardened",
-    about: "that chart with --harden runs with no more rights than it needs, and a drain stops just one broker, cleanly",
+    about: "a hardened third-party chart runs with minimal privileges, and a drain stops only one broker, cleanly",
     extent: Extent::All,
     tools: &[Tool::Helm],
     run,
@@ -38,15 +39,15 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const LEFT_OUT: Scenario = Scenario {
     name: "hardened-all",
-    about: "that chart with brokers that are not root; then each pass is left out, and its assertion fails",
+    about: "a hardened third-party chart with non-root brokers; then each pass is omitted, and its assertion must fail",
     extent: Extent::All,
     tools: &[Tool::Helm],
     run: left_out,
 };
 
-/// Each pass whose absence shows in this chart, and where.
+/// Each pass that affects this chart, with the assertion that fails without it.
 ///
-/// `advertise` has nothing to do: the chart names the brokers.
+/// `advertise` has no effect, because the chart already sets the brokers' addresses.
 const WITHOUT: [(&str, Assertion); 7] = [
     ("placement", Assertion::Placement),
     ("checksum", Assertion::Rollout),
@@ -57,10 +58,10 @@ const WITHOUT: [(&str, Assertion); 7] = [
     ("disruption-budget", Assertion::Budget),
 ];
 
-/// One pass alone, to work on it: its name in this variable.
+/// The environment variable that restricts the scenario to one pass, for debugging.
 const ONLY: &str = "RMQ_E2E_WITHOUT";
 
-/// As the original has it.
+/// The original chart runs brokers as root.
 const AS_ROOT: &str = "broker.runAsRoot=true";
 const AS_IMAGE_USER: &str = "broker.runAsRoot=false";
 
@@ -101,7 +102,7 @@ fn left_out(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless the chart without one pass fails at the assertion that is meant for it.
+/// Fails unless the chart, hardened without one pass, fails at that pass's assertion.
 fn fails_without(stage: &Stage, pass: &'static str, wanted: Assertion) -> Result<String> {
     say(&format!("without {pass} it must fail at {wanted}"));
     let namespace = format!("no-{pass}");
@@ -117,7 +118,7 @@ fn fails_without(stage: &Stage, pass: &'static str, wanted: Assertion) -> Result
     Ok(text)
 }
 
-/// Carries every check out.
+/// Hardens the chart and runs all checks.
 fn judge(stage: &Stage, namespace: &str, user: &str, passes: Passes, measured: &mut Measured) -> Result<()> {
     Candidate::new(&stage.world, namespace, user, passes)?.judge(measured)
 }

@@ -1,4 +1,4 @@
-//! The chart as text: rendered by Helm, hardened by `rmq`, applied by `kubectl`.
+//! Processes the chart as multi-document YAML: Helm renders it, `rmq` hardens it, and `kubectl` applies it.
 
 use std::fs::File;
 use std::process::Command;
@@ -33,7 +33,7 @@ pub fn rendered(helm: &Helm, namespace: &str, set: &str) -> Result<String> {
     helm.done(&["template", Release::NAME, CHART, "-n", namespace, "--set", set])
 }
 
-/// Returns what the post-renderer makes of a stream.
+/// Runs `rmq post-render` on the manifests.
 pub fn post_rendered(world: &World, stream: &str, passes: Passes) -> Result<String> {
     let (file, config) = (world.scratch.path("stream.yaml"), world.scratch.path("passes.json"));
     std::fs::write(&file, stream)?;
@@ -55,12 +55,12 @@ pub fn post_rendered(world: &World, stream: &str, passes: Passes) -> Result<Stri
     Ok(String::from_utf8(printed.stdout)?)
 }
 
-/// Applies a stream as its user does: an unknown field or a warning is an error.
+/// Runs `kubectl apply`, with unknown fields and warnings as errors.
 pub fn apply(world: &World, stream: &str) -> Result<()> {
     kubectl_apply(world, stream, &[]).map(drop)
 }
 
-/// Returns the objects that the API server would have after a stream was applied.
+/// Returns the objects that result from a server-side dry run.
 pub fn would_apply(world: &World, stream: &str) -> Result<Vec<Value>> {
     let printed = kubectl_apply(world, stream, &["--dry-run=server", "-o", "json"])?;
     let mut list: Value = serde_json::from_slice(&printed).context("kubectl printed no JSON")?;

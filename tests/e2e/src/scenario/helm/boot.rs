@@ -1,4 +1,5 @@
-//! A cluster that Helm has installed through the post-renderer runs, passes its test, and finds its messages again.
+//! A cluster that Helm installs through the post-renderer runs, passes `helm test`, and keeps its messages when
+//! reinstalled.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -21,7 +22,7 @@ use crate::world::World;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm-boot",
-    about: "what Helm 3 and 4 installed boots and passes helm test; installed again, it has its messages",
+    about: "a cluster that Helm 3 or 4 installs starts, passes helm test, and keeps its messages when reinstalled",
     extent: Extent::All,
     tools: &[Tool::Helm],
     run,
@@ -55,7 +56,7 @@ fn boots_and_comes_back(helm: &Helm, mut release: Release, measured: &mut Measur
     world.delete_namespace(&namespace)
 }
 
-/// Sends and returns the topic, and the journal of what was acknowledged.
+/// Sends messages, and returns the topic and the journal of acknowledged messages.
 fn send(release: &Release) -> Result<(String, PathBuf)> {
     let traffic = Traffic::connect(release, GROUP, &From::Inside)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
@@ -71,7 +72,7 @@ fn install(helm: &Helm, release: &mut Release, measured: &mut Measured) -> Resul
     stage::boot(release, measured)
 }
 
-/// Removes the release and waits until its Pods are gone; a broker takes its time to end.
+/// Uninstalls the release, waits for its Pods to terminate, and checks that the PVCs remain bound.
 fn uninstall(helm: &Helm, release: &Release) -> Result<()> {
     let (world, namespace): (&World, _) = (&release.world, &release.namespace);
     Assertion::Helm.holds_if(helm.done(&["uninstall", Release::NAME, "-n", namespace]))?;

@@ -1,6 +1,6 @@
-//! charts/rocketmq installed, changed, taken back and removed by both Helms, through the post-renderer.
+//! Installs, upgrades, rolls back and uninstalls charts/rocketmq with Helm 3 and Helm 4, through the post-renderer.
 //!
-//! All nodes are closed meanwhile, so that no Pod starts: only the objects are judged. [`boot`] lets them run.
+//! All nodes are cordoned, so that no Pod starts: only the objects are checked. [`boot`] runs the Pods.
 
 pub mod boot;
 mod objects;
@@ -19,19 +19,20 @@ use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm",
-    about: "the chart through the post-renderer of Helm 3 and 4: installed, upgraded, rolled back, removed, and refused",
+    about: "Helm 3 and 4 install, upgrade, roll back and uninstall the chart through the post-renderer, and reject \
+            invalid calls",
     extent: Extent::Always,
     tools: &[Tool::Helm],
     run,
 };
 
-/// The chart and the values of every release here: with local volumes, which belong to no namespace, and node ports.
+/// The chart and values of the release, which has cluster-scoped local volumes and node ports.
 pub(super) const CHART: &str = "charts/rocketmq";
 const VALUES: [&str; 2] = ["-f", "examples/by-address.yaml"];
 const RELEASE: &str = "orders";
-/// Another release in the same namespace, with the chart's own values.
+/// A second release in the same namespace, with the chart's default values.
 const SECOND: &str = "audit";
-/// A change of the values that RocketMQ bears, and one that it does not.
+/// A valid and an invalid change of the values.
 const CHANGE: &str = "broker.config.sendMessageThreadPoolNums=8";
 const BROKEN: &str = "broker.replicas=1";
 
@@ -47,7 +48,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     world.restore_nodes()
 }
 
-/// What one Helm is asked in one namespace.
+/// The test of one Helm version in one namespace.
 struct Trial<'a> {
     world: &'a World,
     helm: &'a Helm,
@@ -55,7 +56,7 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    /// Returns what Helm says when the post-renderer is forgotten.
+    /// Runs all checks, and returns Helm's error for an install without the post-renderer.
     fn run(&self) -> Result<String> {
         self.world.create_namespace(self.namespace)?;
         let forgotten = self.nothing_is_installed_without_the_post_renderer()?;
@@ -71,13 +72,13 @@ impl Trial<'_> {
         Ok(forgotten)
     }
 
-    /// Returns the words of a call about the release, with more behind them.
+    /// Returns the Helm arguments for a command on the release, followed by additional arguments.
     fn call<'b>(&'b self, verb: &'b str, more: &[&'b str]) -> Vec<&'b str> {
         let head = [verb, RELEASE, CHART, "-n", self.namespace];
         head.iter().chain(&VALUES).chain(more).copied().collect()
     }
 
-    /// Returns what `rmq render` prints for the values of the release, with what Helm adds to it.
+    /// Returns the output of `rmq render` for the release's values, with Helm's labels and annotations.
     fn expected(&self, more: &[&str]) -> Result<Vec<Value>> {
         let arguments: Vec<&str> = VALUES.iter().chain(more).copied().collect();
         let rendered = manifest::render(&self.world.tools, RELEASE, self.namespace, &arguments)?;
@@ -111,7 +112,7 @@ impl Trial<'_> {
         Ok(())
     }
 
-    /// Installs and returns the objects as the API server has them.
+    /// Installs the release and returns the live objects.
     fn install(&self) -> Result<Vec<Value>> {
         self.helm.rendered(&self.call("install", &[]))?;
         let expected = self.expected(&[])?;
@@ -157,7 +158,7 @@ impl Trial<'_> {
         objects::ensure_live(&expected, &self.live(&expected)?)
     }
 
-    /// No Pod can start here, so the test cannot succeed: what counts is the Job.
+    /// No Pod can start here, so `helm test` must fail. Only the Job that it creates is checked.
     fn test(&self) -> Result<()> {
         self.helm.refused(&["test", RELEASE, "-n", self.namespace, "--timeout", "2s"])?;
         let mut expected = self.expected(&["--only", "smoke-test"])?;

@@ -1,4 +1,4 @@
-//! The objects of a release: what Helm adds to them, and what is left of them.
+//! Checks the objects of a Helm release: Helm's metadata, and what remains after an uninstall.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -11,9 +11,9 @@ use crate::process::wait_for;
 use crate::scenario::apply::compare;
 use crate::world::World;
 
-/// The kinds that a namespace has by itself.
+/// The names of the objects that Kubernetes creates in every namespace.
 const BY_ITSELF: [&str; 2] = ["kube-root-ca.crt", "default"];
-/// The kinds that `rmq` renders into a namespace, those that come of them, and where Helm keeps its releases.
+/// The namespaced kinds that `rmq` renders, those that their controllers create, and Helm's release Secrets.
 const KINDS: [(&str, &str); 10] = [
     ("v1", "ConfigMap"),
     ("v1", "Pod"),
@@ -27,7 +27,7 @@ const KINDS: [(&str, &str); 10] = [
     ("policy/v1", "PodDisruptionBudget"),
 ];
 
-/// Returns a rendered object with what the chart adds to it for Helm.
+/// Returns a rendered object with the labels and annotations that the chart adds.
 pub fn of_release(rendered: &Value) -> Value {
     let mut object = rendered.clone();
     let metadata = &mut object["metadata"];
@@ -39,13 +39,14 @@ pub fn of_release(rendered: &Value) -> Value {
     object
 }
 
-/// Makes of the expected smoke test what the chart has as its test.
+/// Converts the rendered smoke test Job into the chart's test hook.
 pub fn make_hook(job: &mut Value) {
     job["metadata"]["name"] = json!(format!("{RELEASE}-smoke-test"));
     job["metadata"]["annotations"]["helm.sh/hook"] = json!("test");
 }
 
-/// Fails unless every expected field stands in the live objects, and no label is there beside the expected ones.
+/// Fails unless the live objects have every expected field, exactly the expected labels, and Helm's ownership
+/// annotation.
 pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
     compare::ensure_holds(expected, live)?;
     for (expected, live) in expected.iter().zip(live) {
@@ -59,7 +60,7 @@ pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Fails unless these are the same objects, in whatever order.
+/// Fails unless both lists contain the same objects, in any order.
 pub fn ensure_same(expected: &[Value], found: &[Value]) -> Result<()> {
     let sorted = |objects: &[Value]| {
         let mut objects = objects.to_vec();
@@ -72,7 +73,7 @@ pub fn ensure_same(expected: &[Value], found: &[Value]) -> Result<()> {
     compare::ensure_holds(&found, &expected)
 }
 
-/// Fails when anything but a status has changed, or when Helm has written an object again.
+/// Fails if anything but a status has changed, or if Helm has rewritten an object.
 pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     let (before, after): (Vec<Value>, Vec<Value>) =
         (before.iter().map(written).collect(), after.iter().map(written).collect());
@@ -80,7 +81,8 @@ pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     compare::ensure_holds(&after, &before)
 }
 
-/// Returns what users write of an object, with the times at which Helm wrote it.
+/// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of other managers than
+/// Helm.
 fn written(object: &Value) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {
@@ -95,7 +97,7 @@ fn written(object: &Value) -> Value {
     object
 }
 
-/// Returns kind and name of everything in a namespace that it does not have by itself.
+/// Returns the kind and name of every object in a namespace, except for those that Kubernetes creates by default.
 pub fn in_namespace(world: &World, namespace: &str) -> Result<BTreeSet<String>> {
     let mut found = BTreeSet::new();
     for (api_version, kind) in KINDS {
@@ -108,7 +110,7 @@ pub fn in_namespace(world: &World, namespace: &str) -> Result<BTreeSet<String>> 
     Ok(found)
 }
 
-/// Fails when there is an object in the namespace beside the expected ones, what comes of them, and Helm's own.
+/// Fails if the namespace has an unexpected object, other than Pods, PVCs and Helm's release Secrets.
 pub fn ensure_no_others(world: &World, namespace: &str, expected: &[Value]) -> Result<()> {
     let expected: BTreeSet<String> = expected.iter().map(name).collect();
     let mut found = in_namespace(world, namespace)?;
@@ -120,7 +122,7 @@ pub fn ensure_no_others(world: &World, namespace: &str, expected: &[Value]) -> R
     Ok(())
 }
 
-/// Waits until every local volume is bound to its claim: what is applied again later must bear that.
+/// Waits until every local volume is bound to its PVC, so that later upgrades are tested against bound volumes.
 pub fn wait_for_claims(world: &World, namespace: &str, objects: &[Value]) -> Result<()> {
     let volumes = objects.iter().filter(|object| object["kind"] == "PersistentVolume").count();
     wait_for("claims with a volume", Duration::from_secs(30), || {
@@ -130,7 +132,7 @@ pub fn wait_for_claims(world: &World, namespace: &str, objects: &[Value]) -> Res
     })
 }
 
-/// Waits until nothing of a release is left but the claims of its brokers, their volumes, and the Job of its last test.
+/// Waits until only the brokers' PVCs, their volumes and the last test Job remain of a release.
 pub fn ensure_removed(world: &World, namespace: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| object["kind"] == "StatefulSet");
     let with_claims = groups.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());

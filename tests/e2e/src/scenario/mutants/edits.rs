@@ -1,14 +1,14 @@
-//! How each fault is planted: one mistake, made wherever a template or a hand that makes it would make it.
+//! The edits that inject each fault. Each applies one mistake everywhere that a faulty template would.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::manifests::{at, broker_pod, broker_services, object, remove, remove_argument, rewrite};
 
-/// The distance to a node port that no Service has.
+/// An offset that gives an unused node port.
 const ELSEWHERE: u64 = 100;
 
-/// A broker's clients inside the cluster and its followers use a second port, this much below.
+/// A broker's VIP port, which in-cluster clients and replicas use, is `listenPort` minus this offset.
 const VIP: u64 = 2;
 
 pub fn wrong_peer_name(objects: &mut [Value]) -> Result<()> {
@@ -107,12 +107,12 @@ pub fn unknown_copy_address(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "brokerIP2", |_, line| Some(line.replace("-headless", "-copies")))
 }
 
-/// The Service of a broker has the ports of its clients.
+/// A broker's Service exposes only the client ports, not the replication port.
 pub fn copies_through_service(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "brokerIP2", |_, line| line.split('.').next().map(str::to_owned))
 }
 
-/// The second broker says that it is the first.
+/// The second broker advertises the first broker's address.
 pub fn twins(objects: &mut [Value]) -> Result<()> {
     for key in ["brokerIP1", "listenPort"] {
         let mut first = String::new();
@@ -150,7 +150,7 @@ pub fn misspelt_key(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "maxHashSlotNum", |_, line| Some(line.replace("maxHashSlotNum", "maxHashSlotsNum")))
 }
 
-/// RocketMQ sends clients that speak remoting to the port on which the proxy listens.
+/// A proxy advertises its listen port to remoting clients, so the node port must match it.
 pub fn proxy_port_differs(objects: &mut [Value]) -> Result<()> {
     let ports = at(object(objects, "Service", "proxy")?, "/spec/ports")?.as_array_mut().context("no ports")?;
     let remoting = ports.iter_mut().find(|port| port["name"] == "remoting").context("no port for remoting")?;
@@ -165,7 +165,7 @@ pub fn copies_kept_out(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-/// The proxies sign in with the Secret of this name.
+/// Makes the proxies authenticate with the credentials in this Secret.
 pub fn other_account_inside(objects: &mut [Value], secret: &str) -> Result<()> {
     let volumes = at(object(objects, "Deployment", "proxy")?, "/spec/template/spec/volumes")?;
     let mut volumes = volumes.as_array_mut().into_iter().flatten();
@@ -174,7 +174,7 @@ pub fn other_account_inside(objects: &mut [Value], secret: &str) -> Result<()> {
     Ok(())
 }
 
-/// The name servers have RocketMQ's test mode, which is on by default: each makes a certificate for itself.
+/// Leaves the name servers in RocketMQ's default TLS test mode, in which each generates a self-signed certificate.
 pub fn own_certificate(objects: &mut [Value]) -> Result<()> {
     let pod = at(object(objects, "StatefulSet", "namesrv")?, "/spec/template/spec")?;
     let words = at(pod, "/containers/0/args")?.as_array_mut().context("no arguments")?;

@@ -1,4 +1,4 @@
-//! The mutants.
+//! The list of mutants.
 
 use anyhow::Result;
 use serde_json::Value;
@@ -7,24 +7,23 @@ use super::edits;
 use crate::report::assertion::Assertion;
 use crate::scenario::stage::WITH_CONTROLLERS;
 
-/// A single fault.
+/// A single fault to inject into the manifests.
 pub struct Mutant {
-    /// Its name.
     pub name: &'static str,
-    /// What is changed in the manifests.
+    /// A description of the fault.
     pub change: &'static str,
-    /// Where it must fail.
+    /// The assertion that must fail.
     pub assertion: Assertion,
-    /// How many brokers it needs.
+    /// The cluster that the fault needs.
     pub size: Size,
-    /// Plants it.
+    /// Injects the fault.
     pub edit: fn(&mut [Value]) -> Result<()>,
 }
 
-/// How many brokers a cluster has. All are three-nodes.yaml with two name servers.
+/// The topology of a test cluster. Each is based on three-nodes.yaml, with two name servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
-    /// A group of one, where the fault shows without a second member.
+    /// One broker, for faults that show without replication.
     One,
     /// A group of three.
     Three,
@@ -44,7 +43,7 @@ impl Size {
         arguments
     }
 
-    /// Returns its name for people.
+    /// Returns a description for progress messages.
     pub fn text(self) -> &'static str {
         match self {
             Self::One => "one broker",
@@ -54,7 +53,7 @@ impl Size {
     }
 }
 
-/// Every mutant; those of one size share a control.
+/// All mutants. Those of one size share an unmutated control cluster.
 pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "root",
@@ -209,7 +208,7 @@ pub const MUTANTS: &[Mutant] = &[
 mod tests {
     use super::*;
 
-    /// Returns each mutant of a row, with the assertion at its end.
+    /// Parses a table row into pairs of mutant name and assertion.
     fn pairs(row: &str) -> Vec<(&str, String)> {
         let words: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
         let (assertion, names) = words.split_last().unwrap();

@@ -1,34 +1,34 @@
-//! Ways to the places in rendered objects; each fails when the place is not there.
+//! Helpers that edit rendered objects. Each fails if its target is missing.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::release::Release;
 
-/// Returns an object to be changed.
+/// Returns an object by its kind and its name without the release prefix.
 pub fn object<'a>(objects: &'a mut [Value], kind: &str, name: &str) -> Result<&'a mut Value> {
     let name = format!("{}-{name}", Release::NAME);
     let mut found = objects.iter_mut().filter(|object| object["kind"] == kind && object["metadata"]["name"] == name);
     found.next().with_context(|| format!("no {kind} {name}"))
 }
 
-/// Returns the value at a JSON pointer that must be there.
+/// Returns the value at a JSON pointer.
 pub fn at<'a>(object: &'a mut Value, pointer: &str) -> Result<&'a mut Value> {
     object.pointer_mut(pointer).with_context(|| format!("nothing at {pointer}"))
 }
 
-/// Returns the Pod template of the brokers.
+/// Returns the Pod spec of the brokers' StatefulSet.
 pub fn broker_pod(objects: &mut [Value]) -> Result<&mut Value> {
     at(object(objects, "StatefulSet", "broker")?, "/spec/template/spec")
 }
 
-/// Removes a field that must be there.
+/// Removes a field.
 pub fn remove(object: &mut Value, field: &str) -> Result<()> {
     let removed = object.as_object_mut().and_then(|fields| fields.remove(field));
     removed.with_context(|| format!("there is no {field}")).map(drop)
 }
 
-/// Removes the words with this prefix from a container's `command` and `args`; fails if there is none.
+/// Removes the arguments with this prefix from a container's `command` and `args`.
 pub fn remove_argument(container: &mut Value, prefix: &str) -> Result<()> {
     let before = container.clone();
     for field in ["command", "args"] {
@@ -40,7 +40,7 @@ pub fn remove_argument(container: &mut Value, prefix: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the Services of single brokers.
+/// Returns the per-broker Services.
 pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
     let prefix = format!("{}-broker-", Release::NAME);
     let is_one = |object: &&mut Value| {
@@ -50,9 +50,9 @@ pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
     objects.iter_mut().filter(is_one).collect()
 }
 
-/// Changes the lines of a key in every broker's file; fails where a file does not have the key.
+/// Rewrites the lines of a key in every broker's config file. Fails if a file lacks the key.
 ///
-/// The number is that of the broker; a line for which nothing is returned goes.
+/// `change` receives the broker's index and the line. If it returns `None`, the line is removed.
 pub fn rewrite(objects: &mut [Value], key: &str, mut change: impl FnMut(usize, &str) -> Option<String>) -> Result<()> {
     let first = format!("{}-broker-0.conf", Release::NAME);
     let config = objects.iter_mut().find(|object| object["data"][&first].is_string()).context("no broker's file")?;

@@ -1,7 +1,7 @@
-//! Single faults in what `rmq` rendered: each must be found, and by the one assertion that is meant for it.
+//! Mutation tests: each fault that is injected into the rendered manifests must fail one specific assertion.
 //!
-//! A harness that is green tells something only if it turns red when it should. [`list`] has the faults, [`edits`] how
-//! each is planted in the manifests, and [`super::trial`] the checks, which the unmutated control passes in the same run.
+//! This shows that the checks can detect faults. [`list`] defines the mutants, [`edits`] injects them, and
+//! [`super::cluster_checks`] has the checks. An unmutated control cluster must pass them in the same run.
 
 mod edits;
 mod list;
@@ -23,7 +23,8 @@ use list::{MUTANTS, Mutant, Size};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants",
-    about: "every single fault in the manifests: each fails at the assertion that is meant for it, the control at none",
+    about: "each fault that is injected into the manifests fails its expected assertion, and the unmutated control \
+            passes",
     extent: Extent::All,
     tools: &[],
     run: |stage, measured| run(stage, measured, |mutant| mutant.size != Size::Controllers),
@@ -31,13 +32,13 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub const OF_CONTROLLERS: Scenario = Scenario {
     name: "mutants-controllers",
-    about: "controllers on 5.5.0: the same with single faults that only such a cluster can have",
+    about: "controller mode on 5.5.0: `mutants` with the faults that are specific to this mode",
     extent: Extent::All,
     tools: &[FIVE],
     run: |stage, measured| run(stage, measured, |mutant| mutant.size == Size::Controllers),
 };
 
-/// One mutant alone, to work on it: its name in this variable.
+/// The environment variable that restricts the scenario to one mutant, for debugging.
 const ONLY: &str = "RMQ_E2E_MUTANT";
 
 fn run(stage: &mut Stage, measured: &mut Measured, is_wanted: fn(&Mutant) -> bool) -> Result<()> {
@@ -76,7 +77,7 @@ fn found(mutant: &Mutant, took: Duration) -> String {
     text
 }
 
-/// Carries every check out on a cluster without a fault.
+/// Runs all checks on an unmutated cluster.
 fn control(stage: &mut Stage, size: Size, measured: &mut Measured) -> Result<()> {
     say(&format!("the control of {} must pass every check", size.text()));
     if size != Size::One {
@@ -89,7 +90,7 @@ fn control(stage: &mut Stage, size: Size, measured: &mut Measured) -> Result<()>
     passed
 }
 
-/// Plants a fault and fails unless the cluster then fails where it must; returns after what time it does.
+/// Injects a fault, and fails unless the expected assertion fails. Returns the time until that failure.
 fn judge(stage: &Stage, mutant: &Mutant) -> Result<Duration> {
     say(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.change));
     let namespace = format!("mutant-{}", mutant.name);
@@ -105,8 +106,8 @@ fn judge(stage: &Stage, mutant: &Mutant) -> Result<Duration> {
     Ok(took)
 }
 
-/// Returns how the trial of a mutant ends and how long after its manifests were applied; fails when the fault cannot be
-/// planted.
+/// Returns the result of a mutant's checks, and the time since its manifests were applied. Fails if the fault cannot be
+/// injected.
 fn try_out(stage: &Stage, mutant: &Mutant, namespace: &str) -> Result<(Result<()>, Duration)> {
     let mut planted = Err(anyhow::anyhow!("rmq did not render"));
     let begin = std::time::Instant::now();

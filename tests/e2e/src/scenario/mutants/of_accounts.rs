@@ -1,4 +1,5 @@
-//! Single faults in a running cluster with accounts, TLS, policies and proxies: each is planted, found and taken back.
+//! Mutation tests on a running cluster with ACL, TLS, NetworkPolicies and proxies. Each fault is reverted after it is
+//! detected.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -23,17 +24,17 @@ use crate::scenario::{Extent, Scenario, faults, proxies};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants-accounts",
-    about: "a proxy's node port that differs, copies that a policy keeps out, another account inside, RocketMQ's own \
-            certificate: each is found",
+    about: "four faults are detected: a wrong proxy node port, blocked replication, wrong proxy credentials and a \
+            self-signed certificate",
     extent: Extent::All,
     run,
     ..ACCOUNTS
 };
 
-/// The Secret of an administrator whom the brokers do not know.
+/// A Secret with administrator credentials that the brokers reject.
 const STRANGER: &str = "stranger";
 
-/// Whoever is well is back in half the time.
+/// A healthy server recovers in half this time.
 const LONG: Duration = Duration::from_mins(1);
 
 fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
@@ -45,7 +46,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     stage.end(&release)
 }
 
-/// Applies what an edit makes of the manifests, and what they were once `find` has found the fault.
+/// Applies the edited manifests, runs `detect`, and then restores the original manifests.
 fn plant(
     release: &Release,
     fault: &str,
@@ -72,7 +73,7 @@ fn node_port(release: &Release, authority: &Authority) -> Result<()> {
     })
 }
 
-/// Connections that are there go on, so a replica has to come back.
+/// A NetworkPolicy does not affect established connections, so a replica is restarted.
 fn copies(release: &Release) -> Result<()> {
     plant(release, "a policy without the port for copies", edits::copies_kept_out, || {
         let (_, master) = faults::leader(release, GROUP)?;

@@ -1,4 +1,4 @@
-//! Connections from one place to another, and what comes of them.
+//! Opens TCP connections between hosts, and classifies the results.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
@@ -8,30 +8,30 @@ use anyhow::{Result, bail};
 
 use crate::network::Host;
 
-/// How long an answer may take on a machine under load.
+/// The timeout for a response on a busy machine.
 pub const PATIENCE: Duration = Duration::from_secs(5);
 
-/// How long nothing must come where nothing may come. What comes at all comes within a millisecond.
+/// How long to wait when no response is expected. A response normally arrives within a millisecond.
 pub const QUIET: Duration = Duration::from_millis(300);
 
-/// What comes of dialling.
+/// The result of a connection attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// Who answered, and from which address it was dialled as it sees it: `net-a 10.244.1.2`.
+    /// The server's name and the source address that it saw, such as `net-a 10.244.1.2`.
     Said(String),
     Refused,
-    /// Nothing came back in time.
+    /// No response arrived in time.
     Silence,
-    /// The kernel knows no way there.
+    /// The kernel has no route to the address.
     NoRoute,
 }
 
-/// Returns the answer of a host to one that has this address for it.
+/// Returns the reply of `host` to a client with this source address.
 pub fn said(host: &Host, to: Ipv4Addr) -> Answer {
     Answer::Said(format!("{} {to}", host.name()))
 }
 
-/// Runs something in the network of a host, or in the fabric.
+/// Runs a closure in a host's network namespace, or in the fabric.
 pub fn at<T: Send>(place: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
     match place {
         Some(host) => host.inside(work),
@@ -39,7 +39,7 @@ pub fn at<T: Send>(place: Option<&Host>, work: impl FnOnce() -> T + Send) -> Res
     }
 }
 
-/// Dials from a host, or from the fabric, and waits so long for each step.
+/// Connects from a host or from the fabric. `limit` applies separately to connecting and to reading.
 pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Duration) -> Result<Answer> {
     let said = at(from, || -> std::io::Result<String> {
         let mut said = String::new();
@@ -63,7 +63,7 @@ fn connect(target: (Ipv4Addr, u16), limit: Duration) -> std::io::Result<TcpStrea
     Ok(stream)
 }
 
-/// Listens in the network of a host and tells everybody its name and their address, until the run ends.
+/// Starts a server that replies with the host's name and the client's address, until the run ends.
 pub fn listen(host: &Host, port: u16) -> Result<()> {
     let listener = host.inside(|| TcpListener::bind(("0.0.0.0", port)))??;
     let name = host.name().to_owned();
@@ -76,7 +76,7 @@ pub fn listen(host: &Host, port: u16) -> Result<()> {
     Ok(())
 }
 
-/// Sends back every byte, until the run ends.
+/// Starts an echo server, which runs until the run ends.
 pub fn echo(host: &Host, port: u16) -> Result<()> {
     let listener = host.inside(|| TcpListener::bind(("0.0.0.0", port)))??;
     std::thread::spawn(move || {
@@ -87,16 +87,15 @@ pub fn echo(host: &Host, port: u16) -> Result<()> {
     Ok(())
 }
 
-/// A connection that stays.
+/// A persistent connection to an echo server.
 pub struct Line(TcpStream);
 
 impl Line {
-    /// Dials an echo.
     pub fn open(from: Option<&Host>, target: (Ipv4Addr, u16)) -> Result<Self> {
         Ok(Self(at(from, || connect(target, PATIENCE))??))
     }
 
-    /// Returns true when a byte comes back in this time.
+    /// Returns true if a byte is echoed within `limit`.
     pub fn lives(&mut self, limit: Duration) -> bool {
         let mut byte = [0];
         let has_limit = self.0.set_read_timeout(Some(limit)).is_ok();

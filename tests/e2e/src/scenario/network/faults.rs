@@ -1,4 +1,4 @@
-//! What a cut cable, a lost node and a removed Pod look like from everywhere.
+//! Checks how a disconnected host, a failed node and a deleted Pod appear from each location.
 
 use anyhow::{Result, ensure};
 

@@ -1,4 +1,4 @@
-//! Three hosts, and Services of which they are the endpoints.
+//! The fixture: three hosts, and Services that have them as endpoints.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -14,13 +14,13 @@ use crate::world::World;
 
 pub const NAMESPACE: &str = "network";
 
-/// Where every host tells its name.
+/// The port on which every host replies with its name.
 pub const PORT: u16 = 9876;
 
-/// Where host a is an echo.
+/// The port of the echo server on host `a`.
 pub const ECHO: u16 = 7;
 
-/// At which nobody listens.
+/// A port on which no server listens.
 pub const CLOSED: u16 = 1;
 
 /// Nodes 1 and 2.
@@ -29,7 +29,7 @@ pub const NODES: [Ipv4Addr; 2] = [Ipv4Addr::new(192, 168, 1, 176), Ipv4Addr::new
 /// The node ports of Services `one`, `none`, `local` and `echo`.
 pub const NODE_PORTS: [u16; 4] = [30901, 30902, 30903, 30904];
 
-/// The hosts, and what leads to them.
+/// The hosts and the cluster IPs of their Services.
 pub struct Lab<'a> {
     pub world: &'a World,
     /// On node 1.
@@ -57,7 +57,7 @@ impl<'a> Lab<'a> {
             }
         }
         lab.set_endpoints()?;
-        // The last of the rules that the tests go by.
+        // Wait for the last rule that the tests depend on.
         lab.becomes(None, (lab.service("echo")?, PORT), |answer| *answer == Answer::Silence)?;
         Ok(lab)
     }
@@ -87,17 +87,17 @@ impl<'a> Lab<'a> {
         self.world.client().apply(&slice).map(drop)
     }
 
-    /// The address of a Service.
+    /// Returns the cluster IP of a Service.
     pub fn service(&self, name: &str) -> Result<Ipv4Addr> {
         self.addresses.get(name).copied().with_context(|| format!("Service {name} has no address"))
     }
 
-    /// The client outside.
+    /// Returns the external client's host.
     pub fn outside(&self) -> &Host {
         self.world.network.outside()
     }
 
-    /// Waits until dialling, from a host or from the fabric, has such an answer.
+    /// Waits until a connection from a host or from the fabric has the expected result.
     pub fn becomes(
         &self,
         from: Option<&Host>,
@@ -116,7 +116,7 @@ impl<'a> Lab<'a> {
     }
 }
 
-/// Dials from a host, or from the fabric, and compares.
+/// Connects from a host or from the fabric, and fails unless the result is the expected one.
 pub fn expect(what: &str, from: Option<&Host>, (address, port): (Ipv4Addr, u16), want: &Answer) -> Result<()> {
     let got = dial(from, (address, port), if *want == Answer::Silence { QUIET } else { PATIENCE })?;
     let place = from.map_or("the fabric", Host::name);

@@ -1,6 +1,6 @@
-//! The network itself, proved by connections: what a scenario says of a lost node or a cut cable rests on this.
+//! Tests the simulated network itself, on which all scenarios with node failures or partitions rely.
 //!
-//! The Services are real objects without selectors, and their endpoints are written here, so that no Pod is needed.
+//! The Services have no selectors, and the test writes their EndpointSlices, so no Pod is needed.
 
 mod dial;
 mod faults;
@@ -17,7 +17,7 @@ use lab::Lab;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network",
-    about: "Services, node ports and names lead where they must, and nothing else leads anywhere",
+    about: "Services, node ports and DNS names reach the right endpoints, and nothing else is reachable",
     extent: Extent::Always,
     tools: &[],
     run,

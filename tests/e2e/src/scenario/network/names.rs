@@ -1,4 +1,4 @@
-//! Which names lead where, asked directly and through what a Pod has for it.
+//! Tests name resolution, with direct DNS queries and through a Pod's resolver configuration.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
@@ -11,7 +11,7 @@ use super::lab::{Lab, NAMESPACE, NODES};
 use crate::network::dns::{Additions, ask, resolv_conf};
 use crate::process::wait_for;
 
-/// A libc or a JVM that waits longer for a name has met a timeout.
+/// A lookup that takes longer than this has hit a resolver timeout.
 const AT_ONCE: Duration = Duration::from_secs(2);
 
 pub fn prove(lab: &Lab) -> Result<()> {

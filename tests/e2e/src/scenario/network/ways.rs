@@ -1,4 +1,4 @@
-//! Which way is open from where, and whom the other end sees.
+//! Tests which addresses are reachable from each location, and which source address the server sees.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
@@ -93,7 +93,7 @@ fn nobody_outside_reaches_the_inside(lab: &Lab) -> Result<()> {
     output(outside.command("ip").args(["route", "del", "default"])).map(drop)
 }
 
-/// Returns all answers to many calls.
+/// Returns the distinct results of 40 connections.
 fn many(from: &Host, address: Ipv4Addr) -> Result<BTreeSet<String>> {
     (0..40).map(|_| Ok(format!("{:?}", dial(Some(from), (address, PORT), PATIENCE)?))).collect()
 }

@@ -1,6 +1,6 @@
-//! What `rmq plan` says of changes, held against the real API server and the real controllers.
+//! Compares the predictions of `rmq plan` with the real API server and controllers.
 //!
-//! All nodes are closed meanwhile, so that no Pod starts: which Pods would restart, the revisions of their owners tell.
+//! All nodes are cordoned, so that no Pod starts. The workloads' revisions show which Pods would restart.
 
 mod unchanged;
 
@@ -34,13 +34,13 @@ pub const SCENARIO: Scenario = Scenario {
 
 const CHANGES: &str = "tests/data/plan/changes.txt";
 
-/// How long controllers may take to look at an object.
+/// The time for a controller to observe a changed object.
 const SEEN: Duration = Duration::from_secs(30);
 
-/// What `rmq plan -o json` says, as far as it is held against a cluster.
+/// The fields of `rmq plan -o json` that the scenarios verify.
 #[derive(Debug, Deserialize)]
 pub struct Plan {
-    /// The first line.
+    /// The plan's summary line.
     pub summary: String,
     effects: Vec<Effect>,
     /// The workloads whose Pods are replaced.
@@ -95,7 +95,7 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     world.restore_nodes()
 }
 
-/// Applies both sides of a change, one over the other, and returns where `rmq plan` says something else than happens.
+/// Applies the old and then the new values of a change, and returns the mismatches with `rmq plan`.
 fn differences(world: &World, change: &str, namespace: &str) -> Result<Vec<String>> {
     let values = |mark: &str| -> Result<_> {
         let file = world.scratch.path(&format!("{namespace}{mark}.yaml"));
@@ -129,7 +129,7 @@ fn differences(world: &World, change: &str, namespace: &str) -> Result<Vec<Strin
     Ok(found)
 }
 
-/// Returns which Pods the controllers want for each workload now.
+/// Returns the current Pod template revision of each workload.
 fn revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     let owners = objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
     let revision = |object: &Value| {

@@ -1,4 +1,4 @@
-//! Clients send: one in a Pod, one that reaches the nodes only.
+//! Checks that an in-cluster client and an external client can produce.
 
 use std::fmt::Write;
 use std::path::PathBuf;
@@ -13,16 +13,16 @@ use crate::scenario::stage::GROUP;
 use crate::scenario::traffic::{From, Traffic};
 use crate::world::NODES;
 
-/// How long the first message may take: routes, connections, an election at worst.
+/// The timeout for the first message, which covers route lookup, connecting and, at worst, an election.
 const FIRST: Duration = Duration::from_secs(12);
 
-/// For one command of the client, which tries a message three times.
+/// The timeout of one driver command. The client tries each message three times.
 const COMMAND: Duration = Duration::from_secs(30);
 
 /// How many messages follow the first.
 const MESSAGES: u32 = 20;
 
-/// A Pod's messages are acknowledged.
+/// An in-cluster client's messages are acknowledged.
 pub(super) fn inside_sends(trial: &mut Trial) -> Result<()> {
     let client = Traffic::join(trial.release, &trial.topic, &From::Inside)?;
     let journal = send(client.driver(), &trial.topic)?;
@@ -30,13 +30,13 @@ pub(super) fn inside_sends(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// Messages from outside are acknowledged: by the addresses of nodes, and names that the client's hosts file has.
+/// An external client's messages are acknowledged. It uses node addresses and the names in its hosts file.
 pub(super) fn outside_sends(trial: &mut Trial) -> Result<()> {
     let client = Traffic::join(trial.release, &trial.topic, &outside(trial)?)?;
     send(client.driver(), &trial.topic).map(drop)
 }
 
-/// While somebody reads, every broker that can become master learns where consumers stand.
+/// In controller mode, consumer offsets are replicated to every broker while a consumer runs.
 pub(super) fn positions_are_copied(trial: &mut Trial) -> Result<()> {
     if trial.release.pods("controller").is_empty() {
         return Ok(());
@@ -46,7 +46,7 @@ pub(super) fn positions_are_copied(trial: &mut Trial) -> Result<()> {
     client.position_is_left(GROUP)
 }
 
-/// Returns a client that was told what `rmq` tells a user of node ports: node i has name server i and broker i.
+/// Returns an external client that is configured as `rmq` instructs: node `i` exposes name server `i` and broker `i`.
 fn outside(trial: &Trial) -> Result<From> {
     let (mut name_servers, mut hosts) = (Vec::new(), String::new());
     for ((_, address), number) in NODES.iter().zip(0..trial.release.pods("namesrv").len()) {
@@ -59,7 +59,7 @@ fn outside(trial: &Trial) -> Result<From> {
     Ok(From::Outside { name_servers: name_servers.join(";"), hosts })
 }
 
-/// Sends until one message is acknowledged, and then some more, none of which may fail; returns the journal.
+/// Sends until one message is acknowledged, and then a batch that must not fail. Returns the journal.
 fn send(driver: &Driver, topic: &str) -> Result<PathBuf> {
     let begin = Instant::now();
     loop {

@@ -1,4 +1,4 @@
-//! The broker group: one leader, known to all name servers, with its settings, and followers that follow.
+//! Checks the broker group: its master, its registration, its settings and its replication.
 
 use std::time::Duration;
 
@@ -14,20 +14,20 @@ use crate::scenario::{faults, traffic};
 /// An election takes 6 to 10 s.
 const ELECTED: Duration = Duration::from_secs(30);
 
-/// A broker tells all name servers at once.
+/// A broker registers with all name servers at once.
 const TOLD: Duration = Duration::from_secs(10);
 
-/// A broker that has started registers at once.
+/// A broker registers immediately after it starts.
 const BACK: Duration = Duration::from_secs(20);
 
-/// A follower copies every 10 s.
+/// A replica syncs topics every 10 s.
 const SYNCED: Duration = Duration::from_secs(25);
 
-/// What tests/e2e/values/small.yaml sets: other values than RocketMQ's own, so that a key that is not read shows.
+/// The settings of tests/e2e/values/small.yaml. They differ from RocketMQ's defaults, so an ignored key is detected.
 const SETTINGS: [(&str, &str); 3] =
     [("mappedFileSizeCommitLog", "16777216"), ("maxHashSlotNum", "10000"), ("maxIndexNum", "20000")];
 
-/// One name server, at least, tells of all members and a leader.
+/// At least one name server reports all brokers and a master.
 pub(super) fn one_leader(trial: &mut Trial) -> Result<()> {
     let members = trial.members;
     trial.release.cluster(|cluster| {
@@ -39,21 +39,21 @@ pub(super) fn one_leader(trial: &mut Trial) -> Result<()> {
     })
 }
 
-/// All name servers tell the same.
+/// All name servers report the same brokers.
 pub(super) fn name_servers_agree(trial: &mut Trial) -> Result<()> {
     let all = trial.release.cluster(|cluster| cluster.wait_for_members(GROUP, trial.members, TOLD))?;
     ensure!(all.members.len() == trial.members, "{all}");
     Ok(())
 }
 
-/// After the end of one Pod the group leads again, or still.
+/// The group has a master after one Pod was stopped.
 pub(super) fn led_again(trial: &mut Trial) -> Result<()> {
     faults::leader(trial.release, GROUP).map(drop)
 }
 
-/// Controllers know the members by the same numbers as before all of them and one broker were replaced.
+/// The brokers keep their IDs after all controllers and one broker were replaced.
 ///
-/// A broker that has lost its number comes back as a stranger.
+/// A broker that has lost its identity file rejoins with a new ID.
 pub(super) fn same_members(trial: &mut Trial) -> Result<()> {
     if trial.before.is_empty() {
         return Ok(());
@@ -64,7 +64,7 @@ pub(super) fn same_members(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// What the values set is what each running broker has.
+/// Each running broker has the settings from the values.
 pub(super) fn settings_arrive(trial: &mut Trial) -> Result<()> {
     trial.release.cluster(|cluster| {
         let server = cluster.name_servers().first().copied();
@@ -81,7 +81,7 @@ pub(super) fn settings_arrive(trial: &mut Trial) -> Result<()> {
     })
 }
 
-/// A topic comes to be, and every member knows it.
+/// A new topic is replicated to every broker.
 pub(super) fn topic_synced(trial: &mut Trial) -> Result<()> {
     trial.topic = traffic::create_topic(trial.release, GROUP, SYNCED)?;
     Ok(())

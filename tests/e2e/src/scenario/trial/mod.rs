@@ -1,8 +1,8 @@
-//! The same checks, one after the other, for a cluster as `rmq` rendered it and for its mutants.
+//! The sequence of checks that runs on the unmutated cluster and on each mutant.
 //!
-//! A check is held against one assertion, and the first that fails ends the trial: what comes later may lean on what
-//! came before. Where a mutant is to fail, the deadline is one that the control keeps with ease, and no longer; where
-//! none is, a busy machine gets the time that it needs.
+//! Each check has one assertion. The first failure ends the sequence, because later checks depend on earlier ones.
+//! Checks that a mutant must fail have short timeouts, which the control cluster still meets easily. The other checks
+//! have generous timeouts for busy machines.
 
 mod clients;
 mod group;
@@ -27,25 +27,25 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measured;
 
-/// A cluster on trial, and what is known of it so far.
+/// The cluster under test, and the state that checks pass to later ones.
 struct Trial<'a> {
     release: &'a Release,
     measured: &'a mut Measured,
-    /// Members of the one broker group.
+    /// The number of brokers in the only group.
     members: usize,
     topic: String,
-    /// The client in the cluster, and the journal of the messages that are looked for at the end.
+    /// The in-cluster client, and the journal of the messages to verify at the end.
     inside: Option<(Traffic<'a>, PathBuf)>,
-    /// The members as the controllers knew them before any Pod was stopped; none without controllers.
+    /// The broker IDs and addresses from before any Pod was stopped. Empty without controllers.
     before: BTreeMap<u64, String>,
     /// The Pod that was stopped.
     stopped: Option<Arc<Entry>>,
 }
 
-/// A check and the assertion that it is held against.
+/// A check with the assertion to which its failure is attributed.
 type Check = (Assertion, fn(&mut Trial) -> Result<()>);
 
-/// Everything that is checked.
+/// All checks, in order.
 const CHECKS: &[Check] = &[
     (Assertion::Started, start::all_started),
     (Assertion::Services, |trial| services::lead_home(trial.release)),
@@ -68,7 +68,7 @@ const CHECKS: &[Check] = &[
     (Assertion::Persistence, stop::messages_are_there),
 ];
 
-/// Carries every check out; fails at the first assertion that does not hold.
+/// Runs all checks, and stops at the first failure.
 pub fn run(release: &Release, measured: &mut Measured) -> Result<()> {
     let set = manifest::find(&release.objects, "StatefulSet", &format!("{}-broker", Release::NAME))?;
     let members = set["spec"]["replicas"].as_u64().context("a StatefulSet without replicas")?;
@@ -83,7 +83,7 @@ pub fn run(release: &Release, measured: &mut Measured) -> Result<()> {
     };
     for (assertion, check) in CHECKS {
         let begin = Instant::now();
-        // What the kubelet cannot do is no finding about the cluster.
+        // A limitation of the simulated kubelet must not be attributed to the cluster.
         Assertion::Kubelet.holds_if(release.world.check())?;
         assertion.holds_if(check(&mut trial))?;
         say(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
@@ -96,7 +96,7 @@ impl Trial<'_> {
         self.release.pods("broker")
     }
 
-    /// Returns the value of a key in the configuration file of a broker, as it was applied.
+    /// Returns the value of a key in a broker's applied config file.
     fn setting(&self, pod: &str, key: &str) -> Result<&str> {
         let file = format!("{pod}.conf");
         let text = self.release.objects.iter().find_map(|object| object["data"][&file].as_str());
@@ -105,14 +105,14 @@ impl Trial<'_> {
         value.with_context(|| format!("no {key} for {pod}"))
     }
 
-    /// Returns a node port of a Service, as it was applied.
+    /// Returns the first node port of an applied Service.
     fn node_port(&self, service: &str) -> Result<u64> {
         let service = manifest::find(&self.release.objects, "Service", service)?;
         let port = service["spec"]["ports"].as_array().into_iter().flatten().find_map(|port| port["nodePort"].as_u64());
         port.with_context(|| format!("{} has no node port", service["metadata"]["name"]))
     }
 
-    /// Returns the objects of a kind that are there.
+    /// Returns the live objects of a kind in the release's namespace.
     fn live(&self, api_version: &str, kind: &str) -> Result<Vec<Value>> {
         self.release.world.client().list(api_version, kind, Some(&self.release.namespace))
     }

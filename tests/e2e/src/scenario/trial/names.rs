@@ -1,7 +1,7 @@
-//! Names that brokers are told: each stands for its Pod, also while that is not ready.
+//! Checks that each host name in the brokers' config resolves to its Pod, even before the Pod is ready.
 //!
-//! Members of a group need each other's names to elect a leader. What CoreDNS answers comes from `EndpointSlice`s, and
-//! answers, no less than the lack of one, are kept for seconds: so whether a name is published in time is read there.
+//! Brokers need each other's names to elect a master. CoreDNS caches positive and negative responses for seconds, so
+//! the time of publication is checked in the EndpointSlices instead.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -15,18 +15,18 @@ use crate::kubelet::pods::Entry;
 use crate::network::dns;
 use crate::process::wait_for;
 
-/// CoreDNS keeps what it has answered for 5 s.
+/// CoreDNS caches responses for 5 s.
 const RESOLVED: Duration = Duration::from_secs(20);
 
 const PUBLISHED: Duration = Duration::from_secs(20);
 
-/// The members of a group of Raft: `id-host:port;id-host:port`.
+/// The key that lists the Raft peers, as `id-host:port;id-host:port`.
 const PEERS: &str = "dLegerPeers";
 
-/// The keys of a broker's file that have names of Pods in the cluster.
+/// The broker config keys that contain Pod host names.
 const KEYS: [&str; 4] = [PEERS, "namesrvAddr", "controllerAddr", "brokerIP2"];
 
-/// Every Pod that is named in the brokers' files can be resolved.
+/// Every host name in the brokers' config files resolves.
 pub(super) fn all_resolve(trial: &mut Trial) -> Result<()> {
     for pod in trial.brokers() {
         published_before_ready(trial, &pod)?;
@@ -37,7 +37,7 @@ pub(super) fn all_resolve(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// The Pod that has taken the place of the stopped one is known by the same name.
+/// The stopped Pod's host names resolve to its replacement.
 pub(super) fn successor_resolves(trial: &mut Trial) -> Result<()> {
     let stopped = trial.stopped.as_ref().context("no Pod was stopped")?;
     let pod = super::super::faults::successor(trial.release, stopped)?;
@@ -48,14 +48,14 @@ pub(super) fn successor_resolves(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// Waits until a Pod is published; fails when that happens only after it is ready.
+/// Waits until a Pod is published in an EndpointSlice. Fails if that happens only after the Pod is ready.
 ///
-/// A Pod that is ready when it is first looked at tells nothing about the time before.
+/// If the Pod is already ready at the first check, the order is unknown and is not checked.
 fn published_before_ready(trial: &Trial, pod: &Entry) -> Result<()> {
     let was_ready = pod.view().is_ready;
     wait_for(&format!("published name of {}", pod.name), PUBLISHED, || {
         let is_published = is_published(trial, pod)?;
-        // Whether it is ready is asked afterwards: a Pod becomes ready first and is published then.
+        // Read readiness second: without `publishNotReadyAddresses`, a Pod becomes ready before it is published.
         let in_time = was_ready || !pod.view().is_ready;
         ensure!(in_time, "{} is ready, and nobody could resolve its name before", pod.name);
         Ok(is_published.then_some(()))
@@ -80,7 +80,7 @@ fn resolves(trial: &Trial, name: &str, pod: &Entry) -> Result<()> {
     let service = service_address(trial, pod)?;
     let found = wait_for("such answer", RESOLVED, || {
         let address = pod.view().address.as_ref().map(Ipv4Addr::to_string);
-        // On a busy machine one question may go unanswered.
+        // On a busy machine, a single query may time out.
         let answer = dns::ask(&full(trial, name), "A");
         last = format!("{answer:?}");
         let is_it = |found: &[String]| found.len() == 1 && (found.first() == address.as_ref() || found == service);
@@ -89,14 +89,14 @@ fn resolves(trial: &Trial, name: &str, pod: &Entry) -> Result<()> {
     found.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
 }
 
-/// Returns the address of the Service that bears the name of a Pod; nothing where there is none.
+/// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.
 fn service_address(trial: &Trial, pod: &Entry) -> Result<Vec<String>> {
     let services = trial.live("v1", "Service")?;
     let own = services.iter().filter(|service| service["metadata"]["name"] == pod.name);
     Ok(own.filter_map(|service| service["spec"]["clusterIP"].as_str()).map(str::to_owned).collect())
 }
 
-/// Completes a short name as the search list of a Pod does.
+/// Qualifies a short name as a Pod's DNS search list does.
 fn full(trial: &Trial, name: &str) -> String {
     if name.ends_with(dns::DOMAIN) {
         return name.to_owned();
@@ -104,7 +104,7 @@ fn full(trial: &Trial, name: &str) -> String {
     format!("{name}.{}.svc.{}", trial.release.namespace, dns::DOMAIN)
 }
 
-/// Returns the names in the files of all brokers with the Pods that they must stand for.
+/// Returns the host names in all brokers' config files, with the Pods to which they must resolve.
 fn names(trial: &Trial) -> Result<BTreeMap<String, Arc<Entry>>> {
     let mut names = BTreeMap::new();
     for pod in trial.brokers() {

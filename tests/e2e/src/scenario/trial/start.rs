@@ -1,4 +1,4 @@
-//! Every process starts: on a node, as a user that can write, with its port open.
+//! Checks startup: Pods are scheduled, can write to their store, open their ports and become ready.
 
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
@@ -11,22 +11,22 @@ use crate::process::{output, wait_for};
 use crate::release::NAME_SERVER_PORT;
 use crate::report::assertion::Assertion;
 
-/// A scheduler and a storage class that are at work take a second.
+/// Scheduling and provisioning normally take a second.
 const STARTED: Duration = Duration::from_secs(20);
 
-/// A container that ends at once is started again with longer and longer pauses.
+/// A container that exits at startup is restarted with an increasing back-off.
 const USER: Duration = Duration::from_secs(25);
 
-/// A JVM opens its port after 3 s when it is alone, and much later on a busy machine. No mutant waits for this.
+/// A JVM opens its port after 3 s on an idle machine, and much later on a busy one. No mutant waits for this timeout.
 const PORTS: Duration = Duration::from_mins(2);
 
-/// From the registration of all members until all are copies of one log.
+/// The time from the registration of all brokers until they are in sync.
 const READY: Duration = Duration::from_secs(30);
 
-/// Where a broker keeps its messages.
+/// The path of the broker's store.
 const STORE: &str = "/home/rocketmq/store";
 
-/// The Pods of all members are there together, each on a node and with an address.
+/// All broker Pods exist at the same time, each with a node and an address.
 pub(super) fn all_started(trial: &mut Trial) -> Result<()> {
     wait_for(&format!("address for each of {} brokers", trial.members), STARTED, || {
         let brokers = trial.brokers();
@@ -35,7 +35,7 @@ pub(super) fn all_started(trial: &mut Trial) -> Result<()> {
     })
 }
 
-/// The user of each broker's process may write to the store.
+/// Each broker's user can write to the store.
 pub(super) fn user_writes(trial: &mut Trial) -> Result<()> {
     for pod in trial.brokers() {
         let what = format!("answer from the container of {}", pod.name);
@@ -45,9 +45,9 @@ pub(super) fn user_writes(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// Returns nothing while there is no process that could tell.
+/// Returns `None` while the container is not running.
 fn can_write(pod: &Entry) -> Option<bool> {
-    // Before its root is built, a container has no such folder.
+    // The directory does not exist until the container's root file system is built.
     let script = format!("test -d {STORE} && if test -w {STORE}; then echo yes; else echo no; fi");
     let mut command = pod.view().inside?.exec(&["sh".to_owned(), "-c".to_owned(), script])?;
     match output(&mut command).ok()?.as_slice() {
@@ -57,7 +57,7 @@ fn can_write(pod: &Entry) -> Option<bool> {
     }
 }
 
-/// Each process can be dialled.
+/// Each name server and broker accepts TCP connections.
 pub(super) fn ports_open(trial: &mut Trial) -> Result<()> {
     let mut all = Vec::new();
     for pod in trial.release.pods("namesrv") {
@@ -77,7 +77,7 @@ pub(super) fn ports_open(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// The probes of each Pod succeed.
+/// All server Pods become ready.
 pub(super) fn all_ready(trial: &mut Trial) -> Result<()> {
     wait_for("ready Pods", READY, || {
         let mut pods = trial.brokers();

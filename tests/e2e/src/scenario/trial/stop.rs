@@ -1,4 +1,4 @@
-//! A broker's Pod is deleted: it stops in good order, and its successor has its messages.
+//! Checks that a deleted broker Pod shuts down cleanly, and that its messages are still readable.
 
 use std::time::Duration;
 
@@ -12,16 +12,16 @@ use crate::scenario::controllers::known_members;
 use crate::scenario::faults;
 use crate::scenario::stage::GROUP;
 
-/// What `kubectl delete --grace-period` gives. A broker needs 5 s, on RocketMQ 5 up to 16; one that hears no signal must not
-/// take 120.
+/// The grace period of the deletion. A broker needs 5 s, or up to 16 s on RocketMQ 5. A mutant that ignores SIGTERM
+/// would otherwise take 120 s.
 const GRACE_SECONDS: u32 = 25;
 
 const REPLACED: Duration = Duration::from_mins(1);
 
-/// A broker that leads again builds its queues from the log first.
+/// A re-elected master first rebuilds its consume queues from the commit log.
 const PATIENCE: Duration = Duration::from_secs(5);
 
-/// All controllers are replaced, as a node upgrade does it in the end: what they know of brokers must outlive them.
+/// Replaces all controller Pods, as a node upgrade eventually does. Their broker metadata must survive.
 pub(super) fn controllers_replaced(trial: &mut Trial) -> Result<()> {
     let controllers = trial.release.pods("controller");
     if !controllers.is_empty() {
@@ -37,9 +37,9 @@ pub(super) fn controllers_replaced(trial: &mut Trial) -> Result<()> {
     Ok(())
 }
 
-/// The process ends by itself and closes its store.
+/// The broker exits on SIGTERM and closes its store.
 ///
-/// A follower is enough, where there is one: without an election the trial is shorter.
+/// A replica is stopped if there is one, which saves the time of an election.
 pub(super) fn clean_stop(trial: &mut Trial) -> Result<()> {
     let (_, leader) = faults::leader(trial.release, GROUP)?;
     let follower = trial.brokers().into_iter().rfind(|pod| pod.uid != leader.uid);
@@ -48,7 +48,7 @@ pub(super) fn clean_stop(trial: &mut Trial) -> Result<()> {
     faults::stop(trial.release, &pod, &json!({"gracePeriodSeconds": GRACE_SECONDS}), trial.measured)
 }
 
-/// Everything that was acknowledged before can be read.
+/// All previously acknowledged messages can be read.
 pub(super) fn messages_are_there(trial: &mut Trial) -> Result<()> {
     let (client, journal) = trial.inside.as_ref().context("no client has sent")?;
     let audit = audit(client.driver(), &trial.topic, std::slice::from_ref(journal), PATIENCE)?;
