@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result};
 
-use crate::kubelet::client_container::{self, Place};
+use crate::kubelet::client_container::{self, ClientConfig};
 use crate::network::Host;
 use crate::network::dns::resolv_conf;
 use crate::process::output;
@@ -42,19 +42,20 @@ pub struct GoProducer {
 impl GoProducer {
     /// Starts the program `remoting` or `grpc`. Its stderr goes to the directory of the container logs.
     pub fn start(release: &Release, program: &str, topic: &str, servers: &[String]) -> Result<Self> {
-        let (world, name) = (&release.world, format!("go-{program}"));
-        let host = world.network.add_pod(&name)?;
-        let place = Place {
+        let (testbed, name) = (&release.testbed, format!("go-{program}"));
+        let host = testbed.network.add_pod(&name)?;
+        let config = ClientConfig {
             namespace: host.namespace().into(),
             hosts: String::new(),
             resolv_conf: Some(resolv_conf(&release.namespace)),
-            mounts: vec![directory(&world.tools)],
+            mounts: vec![directory(&testbed.tools)],
             variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
         };
-        let line = [&[directory(&world.tools).join(program).display().to_string(), topic.to_owned()], servers].concat();
-        let mut command = client_container::program(&world.tools, &world.scratch, &name, &place, &line)?;
-        let journal = world.scratch.path(&format!("{name}.tsv"));
-        let log = File::create(world.kubelet.logs().join(format!("{name}.log")))?;
+        let line =
+            [&[directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], servers].concat();
+        let mut command = client_container::program(&testbed.tools, &testbed.scratch, &name, &config, &line)?;
+        let journal = testbed.scratch.path(&format!("{name}.tsv"));
+        let log = File::create(testbed.kubelet.logs().join(format!("{name}.log")))?;
         command.stdin(Stdio::null()).stdout(File::create(&journal)?).stderr(log);
         Ok(Self { journal, child: command.spawn().with_context(|| format!("cannot start {name}"))?, _host: host })
     }

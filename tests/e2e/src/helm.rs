@@ -6,7 +6,7 @@ use std::process::{Command, Output, Stdio};
 use anyhow::{Context, Result, ensure};
 
 use crate::process;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 /// The plugin name of the post-renderer in Helm 4.
 const PLUGIN: &str = "rmq-post-renderer";
@@ -17,7 +17,7 @@ pub struct Helm {
     /// `helm-3` or `helm-4`.
     pub name: &'static str,
     /// Whether Helm shows the post-renderer's stderr. Helm 4 does not.
-    pub shows_reasons: bool,
+    pub shows_renderer_errors: bool,
     /// The flags that select `rmq` as the post-renderer.
     post_renderer: Vec<String>,
     program: PathBuf,
@@ -28,74 +28,75 @@ pub struct Helm {
 
 /// The output of a failed Helm command.
 #[derive(Debug)]
-pub struct Refusal {
-    pub words: String,
+pub struct Failure {
+    pub stderr: String,
     /// The content of the post-renderer's report file.
     pub report: String,
 }
 
 impl Helm {
     /// Returns Helm 3 and Helm 4.
-    pub fn both(world: &World) -> Result<[Self; 2]> {
-        Ok([Self::three(world)?, Self::four(world)?])
+    pub fn all_versions(testbed: &Testbed) -> Result<[Self; 2]> {
+        Ok([Self::v3(testbed)?, Self::v4(testbed)?])
     }
 
     /// Returns Helm 3, which selects the post-renderer by the path of its executable.
-    pub fn three(world: &World) -> Result<Self> {
-        let helms = world.tools.helm()?;
-        let program = helms.post_renderer.join("bin").join(PLUGIN).display().to_string();
-        Self::new(world, "helm-3", &helms.three, vec!["--post-renderer".to_owned(), program])
+    pub fn v3(testbed: &Testbed) -> Result<Self> {
+        let helm_tools = testbed.tools.helm()?;
+        let program = helm_tools.post_renderer.join("bin").join(PLUGIN).display().to_string();
+        Self::new(testbed, "helm-3", &helm_tools.three, vec!["--post-renderer".to_owned(), program])
     }
 
     /// Returns Helm 4, which selects the post-renderer by plugin name, and installs that plugin.
-    pub fn four(world: &World) -> Result<Self> {
-        let helms = world.tools.helm()?;
+    pub fn v4(testbed: &Testbed) -> Result<Self> {
+        let helm_tools = testbed.tools.helm()?;
         let post_renderer = ["--post-renderer", PLUGIN].map(str::to_owned).to_vec();
-        let helm = Self { shows_reasons: false, ..Self::new(world, "helm-4", &helms.four, post_renderer)? };
+        let helm =
+            Self { shows_renderer_errors: false, ..Self::new(testbed, "helm-4", &helm_tools.four, post_renderer)? };
         if !helm.home.join("HELM_DATA_HOME/plugins").is_dir() {
-            helm.done(&["plugin", "install", &helms.post_renderer.display().to_string()])?;
+            helm.run(&["plugin", "install", &helm_tools.post_renderer.display().to_string()])?;
         }
         Ok(helm)
     }
 
-    fn new(world: &World, name: &'static str, program: &Path, post_renderer: Vec<String>) -> Result<Self> {
+    fn new(testbed: &Testbed, name: &'static str, program: &Path, post_renderer: Vec<String>) -> Result<Self> {
         Ok(Self {
             name,
-            shows_reasons: true,
+            shows_renderer_errors: true,
             post_renderer,
             program: program.to_owned(),
-            home: world.scratch.folder(name)?,
-            kubeconfig: world.plane.kubeconfig.clone(),
-            project: world.tools.project.clone(),
+            home: testbed.scratch.dir(name)?,
+            kubeconfig: testbed.control_plane.kubeconfig.clone(),
+            project: testbed.tools.project.clone(),
         })
     }
 
     /// Runs Helm without the post-renderer and returns its stdout. Fails if Helm fails or prints a warning.
-    pub fn done(&self, args: &[&str]) -> Result<String> {
+    pub fn run(&self, args: &[&str]) -> Result<String> {
         let output = self.call(args)?;
-        ensure!(output.status.success(), "{} {}: {}", self.name, args.join(" "), words(&output));
-        let said = words(&output);
-        ensure!(!said.to_lowercase().contains("warn"), "{} {} warns: {said}", self.name, args.join(" "));
+        ensure!(output.status.success(), "{} {}: {}", self.name, args.join(" "), stderr(&output));
+        let diagnostics = stderr(&output);
+        ensure!(!diagnostics.to_lowercase().contains("warn"), "{} {} warns: {diagnostics}", self.name, args.join(" "));
         Ok(String::from_utf8(output.stdout)?)
     }
 
     /// Like [`Self::run`], with the post-renderer.
-    pub fn rendered(&self, args: &[&str]) -> Result<String> {
-        self.done(&self.with_post_renderer(args))
+    pub fn run_with_post_renderer(&self, args: &[&str]) -> Result<String> {
+        self.run(&self.with_post_renderer(args))
     }
 
     /// Runs a Helm command that must fail.
-    pub fn refused(&self, args: &[&str]) -> Result<Refusal> {
+    pub fn expect_failure(&self, args: &[&str]) -> Result<Failure> {
         let report = self.report();
         let _ = std::fs::remove_file(&report);
         let output = self.call(args)?;
         ensure!(!output.status.success(), "{} {} was not refused", self.name, args.join(" "));
-        Ok(Refusal { words: words(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
+        Ok(Failure { stderr: stderr(&output), report: std::fs::read_to_string(report).unwrap_or_default() })
     }
 
     /// Like [`Self::expect_failure`], with the post-renderer.
-    pub fn refused_with_post_renderer(&self, args: &[&str]) -> Result<Refusal> {
-        self.refused(&self.with_post_renderer(args))
+    pub fn expect_failure_with_post_renderer(&self, args: &[&str]) -> Result<Failure> {
+        self.expect_failure(&self.with_post_renderer(args))
     }
 
     fn with_post_renderer<'a>(&'a self, args: &[&'a str]) -> Vec<&'a str> {
@@ -119,15 +120,15 @@ impl Helm {
 }
 
 /// Parses multi-document YAML with a client-side dry run of `kubectl`.
-pub fn objects_of(world: &World, name: &str, stream: &str) -> Result<Vec<serde_json::Value>> {
-    let file = world.scratch.path(&format!("{name}.yaml"));
+pub fn parse_objects(testbed: &Testbed, name: &str, stream: &str) -> Result<Vec<serde_json::Value>> {
+    let file = testbed.scratch.path(&format!("{name}.yaml"));
     std::fs::write(&file, stream)?;
-    let mut kubectl = world.kubectl();
+    let mut kubectl = testbed.kubectl();
     kubectl.args(["create", "--dry-run=client", "--validate=false", "-o", "json", "-f"]).arg(file);
     let printed = process::output(&mut kubectl)?;
     Ok(serde_json::Deserializer::from_slice(&printed).into_iter().collect::<Result<_, _>>()?)
 }
 
-fn words(output: &Output) -> String {
+fn stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).trim_end().to_owned()
 }

@@ -6,6 +6,8 @@
 //! and the nodes, simulated ([`kubelet`]) or real ([`node`]). A [`scenario`] applies a [`release`], injects faults, and
 //! checks the result through [`rocketmq`]. [`report`] prints the outcomes.
 
+mod control_plane;
+mod deadline;
 mod go_producer;
 mod helm;
 mod kubelet;
@@ -13,8 +15,7 @@ mod manifest;
 mod network;
 mod node;
 mod options;
-mod patience;
-mod plane;
+mod parallel;
 mod process;
 mod progress;
 mod prometheus;
@@ -23,9 +24,8 @@ mod report;
 mod rocketmq;
 mod sandbox;
 mod scenario;
-mod together;
+mod testbed;
 mod tools;
-mod world;
 
 use std::collections::BTreeSet;
 use std::process::ExitCode;
@@ -33,23 +33,23 @@ use std::process::ExitCode;
 use anyhow::Result;
 use node::Nodes;
 use options::{List, Options};
-use scenario::stage::Stage;
+use scenario::harness::Harness;
+use testbed::Testbed;
 use tools::Tool;
-use world::World;
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    let ended = match args.split_first() {
-        Some((first, rest)) if first == sandbox::INSIDE => run(rest),
-        Some((first, [file, more @ ..])) if first == kubelet::root::CONTAINER => {
-            kubelet::root::become_container(file.as_ref(), more).map(|()| ExitCode::SUCCESS)
+    let result = match args.split_first() {
+        Some((first, rest)) if first == sandbox::INSIDE_SUBCOMMAND => run(rest),
+        Some((first, [file, more @ ..])) if first == kubelet::runtime::CONTAINER => {
+            kubelet::runtime::exec_container(file.as_ref(), more).map(|()| ExitCode::SUCCESS)
         }
         Some((first, [file])) if first == node::init::SUBCOMMAND => {
             node::init::run(file.as_ref()).map(|()| ExitCode::SUCCESS)
         }
         _ => start(&args),
     };
-    ended.unwrap_or_else(|error| {
+    result.unwrap_or_else(|error| {
         eprintln!("e2e: {error:#}");
         ExitCode::FAILURE
     })
@@ -58,7 +58,7 @@ fn main() -> ExitCode {
 /// Handles `--list` and `--tools`; otherwise starts the run in the sandbox.
 fn start(args: &[String]) -> Result<ExitCode> {
     let options = Options::parse(args)?;
-    let scenarios = scenario::chosen(&options.scenarios, options.all, options.nodes)?;
+    let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
     match options.list {
         None => {
             // The sandbox has no network from which to download modules.
@@ -75,7 +75,7 @@ fn start(args: &[String]) -> Result<ExitCode> {
         Some(List::Tools) => {
             let real = (options.nodes == Nodes::Real).then_some(&Tool::RealNodes);
             let needed: BTreeSet<String> =
-                scenarios.iter().flat_map(|one| one.tools).chain(real).map(Tool::to_string).collect();
+                scenarios.iter().flat_map(|scenario| scenario.tools).chain(real).map(Tool::to_string).collect();
             for tool in needed {
                 println!("{tool}");
             }
@@ -88,31 +88,31 @@ fn run(args: &[String]) -> Result<ExitCode> {
     let tools = tools::Tools::from_environment()?;
     let scratch = sandbox::Scratch::new()?;
     let options = Options::parse(args)?;
-    let scenarios = scenario::chosen(&options.scenarios, options.all, options.nodes)?;
-    let kept = tools.project.join("target/e2e");
+    let scenarios = scenario::select(&options.scenarios, options.all, options.nodes)?;
+    let failure_logs = tools.project.join("target/e2e");
     let logs = options.logs.clone().unwrap_or_else(|| scratch.path("logs"));
-    progress::say("starting the control plane, three nodes and DNS");
-    let mut stage = Stage::new(World::start(&tools, &scratch, logs)?, options.given, kept);
-    let report = scenario::run_all(&scenarios, &mut stage);
+    progress::log_progress("starting the control plane, three nodes and DNS");
+    let mut harness = Harness::new(Testbed::start(&tools, &scratch, logs)?, options.inputs, failure_logs);
+    let report = scenario::run_all(&scenarios, &mut harness);
     println!("\n{report}");
     if let Some(file) = &options.json {
         report.write(file)?;
     }
     if options.keep {
-        keep(&stage);
+        keep(&harness);
     }
-    Ok(if report.is_sound() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(if report.all_passed() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Keeps the cluster running for inspection until the process is killed.
-fn keep(stage: &Stage) {
-    let kubectl = stage.world.tools.kubernetes.join("kubectl");
-    progress::say("kept; Ctrl-C ends it. From another shell, as root:");
-    eprintln!("  in=$(pgrep -f 'e2e {}' | tail -1)", sandbox::INSIDE);
+fn keep(harness: &Harness) {
+    let kubectl = harness.testbed.tools.kubernetes.join("kubectl");
+    progress::log_progress("kept; Ctrl-C ends it. From another shell, as root:");
+    eprintln!("  in=$(pgrep -f 'e2e {}' | tail -1)", sandbox::INSIDE_SUBCOMMAND);
     eprintln!(
         "  nsenter -t $in --mount --net --pid {} --kubeconfig {} get pods -A",
         kubectl.display(),
-        stage.world.plane.kubeconfig.display()
+        harness.testbed.control_plane.kubeconfig.display()
     );
     loop {
         std::thread::park();

@@ -26,10 +26,10 @@ pub fn render(tools: &Tools, name: &str, namespace: &str, args: &[&str]) -> Resu
 /// Runs `rmq` with this stdin and returns its stdout.
 ///
 /// Paths in `args` are relative to the repository root.
-pub fn print(tools: &Tools, args: &[&str], stdin: &str) -> Result<String> {
+pub fn run_rmq(tools: &Tools, args: &[&str], stdin: &str) -> Result<String> {
     let mut rmq = Command::new(&tools.rmq);
     rmq.current_dir(&tools.project).args(args).arg("-q");
-    let printed = process::filtered(&mut rmq, stdin).with_context(|| format!("rmq {}", args.join(" ")))?;
+    let printed = process::output_with_stdin(&mut rmq, stdin).with_context(|| format!("rmq {}", args.join(" ")))?;
     String::from_utf8(printed).context("rmq printed no text")
 }
 
@@ -43,12 +43,12 @@ pub fn findings(tools: &Tools, args: &[&str]) -> Result<String> {
 
 /// Returns the object with this kind and name.
 pub fn find<'a>(objects: &'a [Value], kind: &str, name: &str) -> Result<&'a Value> {
-    let is_wanted = |object: &&Value| object["kind"] == kind && object["metadata"]["name"] == name;
-    objects.iter().find(is_wanted).with_context(|| format!("no {kind} {name} in what rmq printed"))
+    let matches = |object: &&Value| object["kind"] == kind && object["metadata"]["name"] == name;
+    objects.iter().find(matches).with_context(|| format!("no {kind} {name} in what rmq printed"))
 }
 
 /// Returns the kind and name of an object, such as `StatefulSet rocketmq-broker`.
-pub fn called(object: &Value) -> String {
+pub fn display_name(object: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     format!("{} {}", text(&object["kind"]), text(&object["metadata"]["name"]))
 }

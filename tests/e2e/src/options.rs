@@ -24,7 +24,7 @@ pub struct Options {
     pub list: Option<List>,
     /// The directory for container logs. By default they are in the scratch directory and kept only on failure.
     pub logs: Option<PathBuf>,
-    pub given: Given,
+    pub inputs: Inputs,
     /// The file for the JSON report.
     pub json: Option<PathBuf>,
 }
@@ -39,7 +39,7 @@ pub enum List {
 
 /// Command-line inputs of the scenarios that run only when named.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Given {
+pub struct Inputs {
     /// Files for the scenario `manifests`.
     pub manifests: Vec<PathBuf>,
     /// The directory for the scenario `commands`.
@@ -47,12 +47,12 @@ pub struct Given {
     /// The old and new values files for the scenario `change`.
     pub change: Option<[PathBuf; 2]>,
     /// How `change` handles a StatefulSet whose update is rejected.
-    pub rejected: Rejected,
+    pub rejected: OnRejection,
 }
 
 /// What to do with a StatefulSet whose update the API server rejects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Rejected {
+pub enum OnRejection {
     /// Leave it unchanged.
     #[default]
     Keep,
@@ -70,19 +70,19 @@ impl Options {
                 "--all" => options.all = true,
                 "--real" => options.nodes = Nodes::Real,
                 "--keep" => options.keep = true,
-                "--orphan" => options.given.rejected = Rejected::Orphan,
+                "--orphan" => options.inputs.rejected = OnRejection::Orphan,
                 "--list" => options.list = Some(List::Scenarios),
                 "--tools" => options.list = Some(List::Tools),
                 "--logs" => options.logs = Some(path()?),
                 "--json" => options.json = Some(path()?),
-                "--manifests" => options.given.manifests.push(path()?),
-                "--commands" => options.given.commands = Some(path()?),
+                "--manifests" => options.inputs.manifests.push(path()?),
+                "--commands" => options.inputs.commands = Some(path()?),
                 flag if flag.starts_with('-') => {
                     bail!("no flag {flag}; usage: e2e [SCENARIO…] {FLAGS}")
                 }
                 name => {
                     if name == "change" {
-                        options.given.change = Some([path()?, path()?]);
+                        options.inputs.change = Some([path()?, path()?]);
                     }
                     options.scenarios.push(name.to_owned());
                 }
@@ -109,17 +109,17 @@ mod tests {
     }
 
     #[test]
-    fn the_words_behind_change_are_its_files() {
+    fn change_takes_two_files() {
         let options = parse(&["change", "old.yaml", "new.yaml", "boot"]).unwrap();
         assert_eq!(options.scenarios, ["change", "boot"]);
-        assert_eq!(options.given.change, Some(["old.yaml", "new.yaml"].map(PathBuf::from)));
-        assert_eq!(options.given.rejected, Rejected::Keep);
-        assert_eq!(parse(&["change", "a", "b", "--orphan"]).unwrap().given.rejected, Rejected::Orphan);
+        assert_eq!(options.inputs.change, Some(["old.yaml", "new.yaml"].map(PathBuf::from)));
+        assert_eq!(options.inputs.rejected, OnRejection::Keep);
+        assert_eq!(parse(&["change", "a", "b", "--orphan"]).unwrap().inputs.rejected, OnRejection::Orphan);
         assert!(parse(&["change", "old.yaml"]).unwrap_err().to_string().contains("change takes a path"));
     }
 
     #[test]
-    fn a_flag_that_is_not_known_or_lacks_its_path_is_refused() {
+    fn unknown_flags_and_missing_paths_are_rejected() {
         assert!(parse(&["--everything"]).unwrap_err().to_string().contains("no flag --everything"));
         assert!(parse(&["--json"]).unwrap_err().to_string().contains("--json takes a path"));
     }

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use crate::patience::Patience;
+use crate::deadline::Deadline;
 
 /// A background process that logs to a file. Dropping it kills the process.
 #[derive(Debug)]
@@ -48,8 +48,8 @@ impl Drop for Daemon {
 pub fn tail(path: &Path, lines: usize) -> String {
     let text = std::fs::read(path).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
-    let all: Vec<&str> = text.lines().collect();
-    all[all.len().saturating_sub(lines)..].join("\n")
+    let all_lines: Vec<&str> = text.lines().collect();
+    all_lines[all_lines.len().saturating_sub(lines)..].join("\n")
 }
 
 /// Returns the exit code as a container runtime reports it: 128 plus the signal number for a killed process.
@@ -68,7 +68,7 @@ pub fn output(command: &mut Command) -> Result<Vec<u8>> {
 }
 
 /// Like [`output`], with this text on stdin.
-pub fn filtered(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
+pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = piped.spawn().with_context(|| format!("cannot start {name}"))?;
@@ -82,13 +82,13 @@ pub fn filtered(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
 }
 
 /// Polls until the closure returns a value. On timeout, the error names `what` was awaited.
-pub fn wait_for<T>(what: &str, limit: Duration, mut ask: impl FnMut() -> Result<Option<T>>) -> Result<T> {
-    let mut patience = Patience::new(limit);
+pub fn wait_for<T>(what: &str, limit: Duration, mut poll: impl FnMut() -> Result<Option<T>>) -> Result<T> {
+    let mut deadline = Deadline::new(limit);
     loop {
-        if let Some(answer) = ask()? {
-            return Ok(answer);
+        if let Some(value) = poll()? {
+            return Ok(value);
         }
-        if patience.is_over() {
+        if deadline.has_expired() {
             bail!("no {what} within {} s", limit.as_secs());
         }
         std::thread::sleep(Duration::from_millis(100));
@@ -100,13 +100,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn waiting_ends_with_the_answer_or_the_time() {
+    fn wait_for_returns_a_value_or_times_out() {
         let mut left = 2;
-        let answer = wait_for("third try", Duration::from_secs(5), || {
+        let value = wait_for("third try", Duration::from_secs(5), || {
             left -= 1;
             Ok((left == 0).then_some("here"))
         });
-        assert_eq!(answer.unwrap(), "here");
+        assert_eq!(value.unwrap(), "here");
         let never = wait_for::<()>("answer", Duration::ZERO, || Ok(None));
         assert_eq!(never.unwrap_err().to_string(), "no answer within 0 s");
     }

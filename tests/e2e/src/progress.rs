@@ -3,10 +3,10 @@
 use std::sync::OnceLock;
 use std::time::Instant;
 
-static BEGIN: OnceLock<Instant> = OnceLock::new();
+static START: OnceLock<Instant> = OnceLock::new();
 
 /// Prints a line, prefixed with the time since the first line.
-pub fn say(text: &str) {
-    let begin = BEGIN.get_or_init(Instant::now);
+pub fn log_progress(text: &str) {
+    let begin = START.get_or_init(Instant::now);
     eprintln!("{:7.1} s  {text}", begin.elapsed().as_secs_f64());
 }

@@ -7,12 +7,12 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
-use crate::kubelet::pods::Entry;
+use crate::kubelet::pods::PodHandle;
 use crate::kubelet::volumes::node_path;
 use crate::manifest;
 use crate::process::wait_for;
 use crate::rocketmq::cluster::Cluster;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 /// The port of every name server.
 pub const NAME_SERVER_PORT: u16 = 9876;
@@ -20,7 +20,7 @@ pub const NAME_SERVER_PORT: u16 = 9876;
 /// A rendered RocketMQ cluster in its own namespace.
 #[derive(Debug)]
 pub struct Release {
-    pub world: Arc<World>,
+    pub testbed: Arc<Testbed>,
     pub namespace: String,
     /// The prefix of its object names.
     pub name: &'static str,
@@ -35,35 +35,35 @@ impl Release {
     pub const NAME: &'static str = "rocketmq";
 
     /// Renders a test-sized cluster and applies it to a new namespace.
-    pub fn install(world: &Arc<World>, namespace: &str, arguments: &[&str]) -> Result<Self> {
-        Self::install_changed(world, namespace, arguments, |_| Ok(()))
+    pub fn install(testbed: &Arc<Testbed>, namespace: &str, arguments: &[&str]) -> Result<Self> {
+        Self::install_modified(testbed, namespace, arguments, |_| Ok(()))
     }
 
     /// Like [`Self::install`], but `change` edits the objects before they are applied.
-    pub fn install_changed(
-        world: &Arc<World>,
+    pub fn install_modified(
+        testbed: &Arc<Testbed>,
         namespace: &str,
         arguments: &[&str],
         change: impl FnOnce(&mut Vec<Value>) -> Result<()>,
     ) -> Result<Self> {
-        let mut release = Self::prepared(world, namespace, arguments, change)?;
+        let mut release = Self::prepare(testbed, namespace, arguments, change)?;
         release.apply(&release.objects)?;
         release.applied = Instant::now();
         Ok(release)
     }
 
     /// Renders a test-sized cluster and creates its namespace and volume directories, without applying it.
-    pub fn prepared(
-        world: &Arc<World>,
+    pub fn prepare(
+        testbed: &Arc<Testbed>,
         namespace: &str,
         arguments: &[&str],
         change: impl FnOnce(&mut Vec<Value>) -> Result<()>,
     ) -> Result<Self> {
-        let small = manifest::small_values(&world.tools).display().to_string();
+        let small = manifest::small_values(&testbed.tools).display().to_string();
         let mut arguments: Vec<String> = arguments.iter().map(|argument| (*argument).to_owned()).collect();
         arguments.extend(["-f".to_owned(), small]);
         let mut release = Self {
-            world: Arc::clone(world),
+            testbed: Arc::clone(testbed),
             namespace: namespace.to_owned(),
             name: Self::NAME,
             objects: Vec::new(),
@@ -72,20 +72,25 @@ impl Release {
         };
         release.objects = release.render(&[])?;
         change(&mut release.objects)?;
-        world.create_namespace_for(&release.objects, namespace)?;
-        release.make_folders()?;
+        testbed.create_namespace_for(&release.objects, namespace)?;
+        release.create_volume_directories()?;
         Ok(release)
     }
 
     /// Wraps objects that were rendered elsewhere under the default release name, without applying them.
-    pub fn of_others(world: &Arc<World>, namespace: &str, objects: Vec<Value>) -> Self {
-        Self::of_name(world, namespace, Self::NAME, objects)
+    pub fn from_objects(testbed: &Arc<Testbed>, namespace: &str, objects: Vec<Value>) -> Self {
+        Self::from_named_objects(testbed, namespace, Self::NAME, objects)
     }
 
     /// Like [`Self::from_objects`], with another release name.
-    pub fn of_name(world: &Arc<World>, namespace: &str, name: &'static str, objects: Vec<Value>) -> Self {
-        let (world, namespace) = (Arc::clone(world), namespace.to_owned());
-        Self { world, namespace, name, objects, applied: Instant::now(), arguments: Vec::new() }
+    pub fn from_named_objects(
+        testbed: &Arc<Testbed>,
+        namespace: &str,
+        name: &'static str,
+        objects: Vec<Value>,
+    ) -> Self {
+        let (testbed, namespace) = (Arc::clone(testbed), namespace.to_owned());
+        Self { testbed, namespace, name, objects, applied: Instant::now(), arguments: Vec::new() }
     }
 
     /// Returns the arguments that were passed to `rmq render`.
@@ -96,24 +101,24 @@ impl Release {
     /// Renders the same values with additional arguments.
     pub fn render(&self, more: &[&str]) -> Result<Vec<Value>> {
         let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).collect();
-        manifest::render(&self.world.tools, Self::NAME, &self.namespace, &arguments)
+        manifest::render(&self.testbed.tools, Self::NAME, &self.namespace, &arguments)
     }
 
     /// Renders with additional arguments, applies the result, and returns the updated release.
-    pub fn changed(&self, more: &[&str]) -> Result<Self> {
+    pub fn upgrade(&self, more: &[&str]) -> Result<Self> {
         let arguments = self.arguments.iter().map(String::as_str).chain(more.iter().copied()).map(str::to_owned);
         let (arguments, objects) = (arguments.collect(), self.render(more)?);
-        let world = Arc::clone(&self.world);
+        let testbed = Arc::clone(&self.testbed);
         let namespace = self.namespace.clone();
-        let changed = Self { world, namespace, name: self.name, objects, applied: Instant::now(), arguments };
-        changed.make_folders()?;
-        changed.apply(&changed.objects)?;
-        Ok(changed)
+        let upgraded = Self { testbed, namespace, name: self.name, objects, applied: Instant::now(), arguments };
+        upgraded.create_volume_directories()?;
+        upgraded.apply(&upgraded.objects)?;
+        Ok(upgraded)
     }
 
     /// Applies objects server-side. Fails if the API server returns a warning.
     pub fn apply(&self, objects: &[Value]) -> Result<()> {
-        let client = self.world.client();
+        let client = self.testbed.client();
         for object in objects {
             client.apply(object)?;
         }
@@ -122,13 +127,13 @@ impl Release {
         Ok(())
     }
 
-    /// Creates the directories of local PersistentVolumes, as the next steps of `rmq render` instruct.
-    pub fn make_folders(&self) -> Result<()> {
+    /// Creates the directories of local `PersistentVolumes`, as the next steps of `rmq render` instruct.
+    pub fn create_volume_directories(&self) -> Result<()> {
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
             let node = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
             let (node, path) = (node["values"][0].as_str(), volume["spec"]["local"]["path"].as_str());
             let (node, path) = node.zip(path).context("a volume that is not local")?;
-            std::fs::create_dir_all(node_path(&self.world.scratch, node, path))?;
+            std::fs::create_dir_all(node_path(&self.testbed.scratch, node, path))?;
         }
         Ok(())
     }
@@ -136,57 +141,57 @@ impl Release {
     /// Returns the RocketMQ version of the brokers. Third-party charts without the version label run 4.9.7.
     pub fn version(&self) -> &str {
         let labels = self.objects.iter().map(|object| &object["metadata"]["labels"]);
-        let mut of_rmq = labels.filter(|labels| labels["app.kubernetes.io/name"] == "rocketmq");
-        of_rmq.find_map(|labels| labels["app.kubernetes.io/version"].as_str()).unwrap_or("4.9.7")
+        let mut rocketmq_labels = labels.filter(|labels| labels["app.kubernetes.io/name"] == "rocketmq");
+        rocketmq_labels.find_map(|labels| labels["app.kubernetes.io/version"].as_str()).unwrap_or("4.9.7")
     }
 
     /// Returns the running Pod of this name.
-    pub fn pod(&self, name: &str) -> Result<Arc<Entry>> {
-        self.world.kubelet.pod(&self.namespace, name).with_context(|| format!("no Pod {name} runs"))
+    pub fn pod(&self, name: &str) -> Result<Arc<PodHandle>> {
+        self.testbed.kubelet.pod(&self.namespace, name).with_context(|| format!("no Pod {name} runs"))
     }
 
     /// Returns the Pods of a component, sorted by name.
-    pub fn pods(&self, component: &str) -> Vec<Arc<Entry>> {
+    pub fn pods(&self, component: &str) -> Vec<Arc<PodHandle>> {
         let prefix = format!("{}-{component}-", self.name);
-        let mut pods = self.world.kubelet.pods(&self.namespace);
+        let mut pods = self.testbed.kubelet.pods(&self.namespace);
         pods.retain(|pod| pod.name.starts_with(&prefix));
         pods.sort_by(|a, b| a.name.cmp(&b.name));
         pods
     }
 
     /// Calls the closure with a RocketMQ admin client for the running name servers.
-    pub fn cluster<T>(&self, ask: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
+    pub fn cluster<T>(&self, query: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
         let mut name_servers = Vec::new();
         for pod in self.pods("namesrv") {
-            let is_up = pod.view().is_running && !self.world.kubelet.is_silent(&pod.node);
-            if let (true, Some(address)) = (is_up, pod.view().address) {
+            let is_up = pod.snapshot().is_running && !self.testbed.kubelet.is_unreachable(&pod.node);
+            if let (true, Some(address)) = (is_up, pod.snapshot().address) {
                 name_servers.push(SocketAddr::new(address.into(), NAME_SERVER_PORT));
             }
         }
-        let resolve = |name: &str| self.world.resolve(&self.namespace, name);
-        ask(&Cluster::new(&name_servers, &resolve))
+        let resolve = |name: &str| self.testbed.resolve(&self.namespace, name);
+        query(&Cluster::new(&name_servers, &resolve))
     }
 
     /// Returns the Pod of the broker that advertises this address.
-    pub fn pod_at(&self, advertised: &str) -> Result<Arc<Entry>> {
-        let found = self.advertisements().into_iter().find(|(_, address)| address == advertised);
-        self.pod(&found.with_context(|| format!("no broker is advertised at {advertised}"))?.0)
+    pub fn pod_at(&self, advertised: &str) -> Result<Arc<PodHandle>> {
+        let advertisement = self.advertisements().into_iter().find(|(_, address)| address == advertised);
+        self.pod(&advertisement.with_context(|| format!("no broker is advertised at {advertised}"))?.0)
     }
 
     /// Returns the address that a broker advertises.
-    pub fn advertised(&self, pod: &Entry) -> Result<String> {
-        let found = self.advertisements().into_iter().find(|(name, _)| *name == pod.name);
-        Ok(found.with_context(|| format!("{} has no file that advertises it", pod.name))?.1)
+    pub fn advertised(&self, pod: &PodHandle) -> Result<String> {
+        let advertisement = self.advertisements().into_iter().find(|(name, _)| *name == pod.name);
+        Ok(advertisement.with_context(|| format!("{} has no file that advertises it", pod.name))?.1)
     }
 
     /// Returns each broker's Pod name with the advertised address from its config file.
     fn advertisements(&self) -> Vec<(String, String)> {
         let configs = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
-        let of_file = |(file, text): (&String, &Value)| {
+        let parse_file = |(file, text): (&String, &Value)| {
             let value = |key: &str| text.as_str()?.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
             Some((file.strip_suffix(".conf")?.to_owned(), format!("{}:{}", value("brokerIP1")?, value("listenPort")?)))
         };
-        configs.filter_map(|object| object["data"].as_object()).flatten().filter_map(of_file).collect()
+        configs.filter_map(|object| object["data"].as_object()).flatten().filter_map(parse_file).collect()
     }
 
     /// Runs the smoke test Job and returns whether it succeeded, with its log.
@@ -195,12 +200,12 @@ impl Release {
         arguments.extend(more);
         let job = self.render(&arguments)?;
         let job = job.iter().find(|object| object["kind"] == "Job").context("no Job among the smoke test")?;
-        self.world.client().delete(job, &json!({"propagationPolicy": "Background"}))?;
+        self.testbed.client().delete(job, &json!({"propagationPolicy": "Background"}))?;
         let name = job["metadata"]["name"].as_str().context("a Job without a name")?;
-        let gone = || Ok(self.world.client().find(&self.job_path(name))?.is_none().then_some(()));
-        wait_for("end of the old Job", Duration::from_secs(30), gone)?;
-        self.world.client().create(job)?;
-        self.job_ends(name)
+        let is_deleted = || Ok(self.testbed.client().find(&self.job_path(name))?.is_none().then_some(()));
+        wait_for("end of the old Job", Duration::from_secs(30), is_deleted)?;
+        self.testbed.client().create(job)?;
+        self.await_job(name)
     }
 
     /// Creates a Secret, as the next steps of `rmq render` instruct.
@@ -208,12 +213,12 @@ impl Release {
         let metadata = serde_json::json!({"name": name, "namespace": self.namespace});
         let secret =
             serde_json::json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": data});
-        self.world.client().create(&secret).map(drop)
+        self.testbed.client().create(&secret).map(drop)
     }
 
     /// Waits until the topics Job finishes, and returns whether it succeeded, with its log.
-    pub fn topics_are_made(&self) -> Result<(bool, String)> {
-        self.job_ends(self.topics_job()?)
+    pub fn await_topics_job(&self) -> Result<(bool, String)> {
+        self.await_job(self.topics_job()?)
     }
 
     /// Returns the name of the topics Job.
@@ -222,19 +227,20 @@ impl Release {
         job["metadata"]["name"].as_str().context("a Job without a name")
     }
 
-    fn job_ends(&self, name: &str) -> Result<(bool, String)> {
+    fn await_job(&self, name: &str) -> Result<(bool, String)> {
         let succeeded = wait_for(&format!("end of Job {name}"), Duration::from_mins(4), || {
-            self.world.kubelet.check()?;
-            let job = self.world.client().find(&self.job_path(name))?.context("the Job is gone")?;
+            self.testbed.kubelet.check()?;
+            let job = self.testbed.client().find(&self.job_path(name))?.context("the Job is gone")?;
             let conditions = job["status"]["conditions"].as_array();
-            let mut ended = conditions.into_iter().flatten().filter(|condition| condition["status"] == "True");
-            Ok(ended.find_map(|condition| match condition["type"].as_str() {
+            let mut true_conditions =
+                conditions.into_iter().flatten().filter(|condition| condition["status"] == "True");
+            Ok(true_conditions.find_map(|condition| match condition["type"].as_str() {
                 Some("Complete") => Some(true),
                 Some("Failed") => Some(false),
                 _ => None,
             }))
         })?;
-        Ok((succeeded, self.log_of(name)))
+        Ok((succeeded, self.pod_logs(name)))
     }
 
     fn job_path(&self, name: &str) -> String {
@@ -242,10 +248,10 @@ impl Release {
     }
 
     /// Returns the container logs of all Pods whose names have this prefix.
-    pub fn log_of(&self, prefix: &str) -> String {
+    pub fn pod_logs(&self, prefix: &str) -> String {
         let prefix = format!("{}_{prefix}", self.namespace);
-        let entries = std::fs::read_dir(self.world.kubelet.logs()).into_iter().flatten().flatten();
-        let ours = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(&prefix));
-        ours.map(|entry| std::fs::read_to_string(entry.path()).unwrap_or_default()).collect()
+        let entries = std::fs::read_dir(self.testbed.kubelet.logs()).into_iter().flatten().flatten();
+        let matching = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(&prefix));
+        matching.map(|entry| std::fs::read_to_string(entry.path()).unwrap_or_default()).collect()
     }
 }

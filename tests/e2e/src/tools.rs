@@ -29,7 +29,7 @@ pub struct Tools {
     /// The directory of `prometheus` and `promtool`, if a scenario needs them.
     pub prometheus: Option<PathBuf>,
     /// Helm 3 and Helm 4, if a scenario needs them.
-    pub helm: Option<Helms>,
+    pub helm: Option<HelmTools>,
     /// The JDK directory, which contains `bin/java`.
     pub java_home: PathBuf,
     /// The server jars by RocketMQ version: the equivalent of the image's `lib` directory.
@@ -37,7 +37,7 @@ pub struct Tools {
     /// The compiled classes of the Java test client, by RocketMQ version.
     pub driver: BTreeMap<String, PathBuf>,
     /// The sample clients of `rmq client`, built unmodified, by `EXAMPLE/LOCATION/LANGUAGE`.
-    pub clients: BTreeMap<String, Program>,
+    pub clients: BTreeMap<String, SampleClient>,
 }
 
 /// A prerequisite that only some scenarios have.
@@ -86,7 +86,7 @@ pub struct NodeTools {
 /// The Helm executables and their post-renderer.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct Helms {
+pub struct HelmTools {
     pub three: PathBuf,
     pub four: PathBuf,
     /// The directory of the unpacked `rmq-post-renderer` package.
@@ -96,7 +96,7 @@ pub struct Helms {
 /// A built sample client.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct Program {
+pub struct SampleClient {
     pub command_line: Vec<String>,
     /// The directories to mount into its container.
     pub folders: Vec<PathBuf>,
@@ -109,7 +109,7 @@ impl Tools {
     }
 
     /// Returns the Helm tools. Fails unless the scenario declares [`Tool::Helm`].
-    pub fn helm(&self) -> Result<&Helms> {
+    pub fn helm(&self) -> Result<&HelmTools> {
         self.helm.as_ref().context("the scenario does not say that it needs Helm")
     }
 

@@ -7,7 +7,7 @@ use anyhow::{Result, bail};
 
 use super::container;
 use super::image::Image;
-use super::root::{Identity, Mount, Root};
+use super::runtime::{ContainerConfig, Identity, Mount};
 use crate::sandbox::Scratch;
 use crate::tools::Tools;
 
@@ -16,7 +16,7 @@ pub const USER: u32 = 3000;
 
 /// The network, mounts and environment of a client container.
 #[derive(Debug)]
-pub struct Place {
+pub struct ClientConfig {
     /// The path of the network namespace.
     pub namespace: PathBuf,
     /// Additional lines for /etc/hosts.
@@ -30,8 +30,8 @@ pub struct Place {
 }
 
 /// Returns a command that starts `java` in a client container. The caller can append arguments.
-pub fn java(tools: &Tools, scratch: &Scratch, name: &str, place: &Place) -> Result<Command> {
-    program(tools, scratch, name, place, &["java".to_owned()])
+pub fn java(tools: &Tools, scratch: &Scratch, name: &str, config: &ClientConfig) -> Result<Command> {
+    program(tools, scratch, name, config, &["java".to_owned()])
 }
 
 /// Returns a command that starts a program in a client container. The caller can append arguments.
@@ -39,20 +39,20 @@ pub fn program(
     tools: &Tools,
     scratch: &Scratch,
     name: &str,
-    place: &Place,
+    config: &ClientConfig,
     command_line: &[String],
 ) -> Result<Command> {
     let Image::RocketMq(image) = Image::find("rocketmq:4.9.7", tools)? else { bail!("the client's image cannot run") };
-    let network_files = scratch.folder(&format!("clients/{name}-network"))?;
-    std::fs::write(network_files.join("hosts"), format!("127.0.0.1\tlocalhost\n{}", place.hosts))?;
-    std::fs::write(network_files.join("resolv.conf"), place.resolv_conf.as_deref().unwrap_or_default())?;
+    let network_files = scratch.dir(&format!("clients/{name}-network"))?;
+    std::fs::write(network_files.join("hosts"), format!("127.0.0.1\tlocalhost\n{}", config.hosts))?;
+    std::fs::write(network_files.join("resolv.conf"), config.resolv_conf.as_deref().unwrap_or_default())?;
     let mount = |path: &PathBuf| Mount { source: path.clone(), target: path.clone(), read_only: false };
     let variables = image.environment().into_iter().filter(|(name, _)| name != "JDK_JAVA_OPTIONS");
-    let variables = variables.chain(place.variables.clone());
-    let root = Root {
+    let variables = variables.chain(config.variables.clone());
+    let container_config = ContainerConfig {
         folder: scratch.path(&format!("clients/{name}-root")),
         hostname: name.to_owned(),
-        mounts: place.mounts.iter().map(mount).collect(),
+        mounts: config.mounts.iter().map(mount).collect(),
         network_files,
         read_only: false,
         identity: Identity {
@@ -67,5 +67,5 @@ pub fn program(
         working_dir: "/".into(),
         image,
     };
-    container::command(&place.namespace, &root)
+    container::command(&config.namespace, &container_config)
 }

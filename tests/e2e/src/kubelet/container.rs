@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
-use super::root::{CONTAINER, Identity, Root};
+use super::runtime::{CONTAINER, ContainerConfig, Identity};
 use crate::process::{exit_code, output};
 use crate::sandbox::this_program;
 
@@ -22,7 +22,7 @@ const KILLED: i32 = 137;
 pub struct Container {
     /// `unshare`, the parent of the container's PID 1.
     child: Child,
-    inside: Inside,
+    exec_handle: ExecHandle,
     started: Instant,
     /// Whether SIGKILL was sent to the container's main process.
     is_killed: AtomicBool,
@@ -30,7 +30,7 @@ pub struct Container {
 
 /// Runs commands in a container. It stops working when the container exits.
 #[derive(Clone, Debug)]
-pub struct Inside {
+pub struct ExecHandle {
     parent: u32,
     identity: Identity,
     variables: Vec<(String, String)>,
@@ -38,18 +38,18 @@ pub struct Inside {
 
 impl Container {
     /// Starts a container in its Pod's network namespace, and appends its output to `log`.
-    pub fn start(namespace: &Path, root: &Root, log: &Path) -> Result<Self> {
+    pub fn start(namespace: &Path, config: &ContainerConfig, log: &Path) -> Result<Self> {
         let log = File::options().append(true).create(true).open(log)?;
-        let mut command = command(namespace, root)?;
+        let mut command = command(namespace, config)?;
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let child = command.spawn().context("cannot start a container")?;
-        let (identity, variables) = (root.identity.clone(), root.variables.clone());
-        let inside = Inside { parent: child.id(), identity, variables };
-        Ok(Self { child, inside, started: Instant::now(), is_killed: AtomicBool::default() })
+        let (identity, variables) = (config.identity.clone(), config.variables.clone());
+        let exec_handle = ExecHandle { parent: child.id(), identity, variables };
+        Ok(Self { child, exec_handle, started: Instant::now(), is_killed: AtomicBool::default() })
     }
 
-    pub fn inside(&self) -> &Inside {
-        &self.inside
+    pub fn exec_handle(&self) -> &ExecHandle {
+        &self.exec_handle
     }
 
     /// Returns the time since the container started.
@@ -58,15 +58,15 @@ impl Container {
     }
 
     /// Returns the exit code if the container has exited: 128 plus the signal number if a signal killed it.
-    pub fn ended(&mut self) -> Result<Option<i32>> {
+    pub fn exit_code_if_exited(&mut self) -> Result<Option<i32>> {
         // `unshare` re-raises the signal that killed its child, except for SIGKILL, for which it exits with 1.
-        let ended = self.child.try_wait()?.map(exit_code);
-        Ok(ended.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { KILLED } else { code }))
+        let code = self.child.try_wait()?.map(exit_code);
+        Ok(code.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { KILLED } else { code }))
     }
 
     /// Sends a signal to the container's main process.
     pub fn signal(&self, signal: Signal) {
-        if let Some(process) = self.inside.process() {
+        if let Some(process) = self.exec_handle.process() {
             self.is_killed.fetch_or(signal == Signal::SIGKILL, Ordering::Relaxed);
             // A process that has already exited needs no signal.
             let _ = kill(process, signal);
@@ -75,16 +75,16 @@ impl Container {
 
     /// Returns the peak RSS of the main process in KiB.
     pub fn peak_memory(&self) -> Option<u64> {
-        peak_memory(self.inside.process()?)
+        peak_memory(self.exec_handle.process()?)
     }
 
     /// Runs a lifecycle hook in the container and returns its stdout.
-    pub fn run_inside(&self, command_line: &[String]) -> Result<Vec<u8>> {
-        output(&mut self.inside.exec(command_line).context("the container has ended")?)
+    pub fn run_hook(&self, command_line: &[String]) -> Result<Vec<u8>> {
+        output(&mut self.exec_handle.exec(command_line).context("the container has ended")?)
     }
 }
 
-impl Inside {
+impl ExecHandle {
     /// Returns the main process's PID outside the container, or `None` if it is not running.
     pub fn process(&self) -> Option<Pid> {
         child_of(self.parent)
@@ -123,10 +123,10 @@ pub fn child_of(parent: u32) -> Option<Pid> {
 }
 
 /// Returns a command that starts a container. Appended arguments go to the container's command.
-pub fn command(namespace: &Path, root: &Root) -> Result<Command> {
-    std::fs::create_dir_all(&root.folder)?;
-    let description = root.folder.with_extension("json");
-    std::fs::write(&description, serde_json::to_string(root)?)?;
+pub fn command(namespace: &Path, config: &ContainerConfig) -> Result<Command> {
+    std::fs::create_dir_all(&config.folder)?;
+    let description = config.folder.with_extension("json");
+    std::fs::write(&description, serde_json::to_string(config)?)?;
     let mut command = Command::new("nsenter");
     command.arg(format!("--net={}", namespace.display())).args(["unshare", "--mount", "--uts", "--ipc", "--pid"]);
     command.args(["--fork", "--kill-child=KILL", "--propagation", "private"]);
@@ -135,6 +135,6 @@ pub fn command(namespace: &Path, root: &Root) -> Result<Command> {
 }
 
 /// Returns the path of a container's log file.
-pub fn log_path(folder: &Path, namespace: &str, pod: &str, container: &str) -> PathBuf {
-    folder.join(format!("{namespace}_{pod}_{container}.log"))
+pub fn log_path(dir: &Path, namespace: &str, pod: &str, container: &str) -> PathBuf {
+    dir.join(format!("{namespace}_{pod}_{container}.log"))
 }

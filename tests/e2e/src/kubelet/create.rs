@@ -8,42 +8,42 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 
 use super::container::Container;
-use super::environment::{self, Running};
+use super::environment::{self, RuntimeFields};
 use super::image::Image;
 use super::pod_sandbox::PodSandbox;
 use super::probe::Target;
-use super::root::{Identity, Mount, Root};
+use super::runtime::{ContainerConfig, Identity, Mount};
 use super::spec::{self, Pod, PodSecurityContext, VolumeMount};
-use super::volumes::Keys;
+use super::volumes::KeySource;
 use crate::tools::Tools;
 
 /// The UID of the RocketMQ images, used if the manifest sets no `runAsUser`.
 const IMAGE_USER: u32 = 3000;
 
 /// Returns the runtime configuration of a container. `name` is the directory name of its root file system.
-pub fn root(
+pub fn container_config(
     container: &spec::Container,
     pod: &Pod,
     sandbox: &PodSandbox,
     volumes: &BTreeMap<String, PathBuf>,
-    keys: &dyn Keys,
+    keys: &dyn KeySource,
     tools: &Tools,
     name: &str,
-) -> Result<Root> {
+) -> Result<ContainerConfig> {
     let Image::RocketMq(image) = Image::find(&container.image, tools)? else {
         bail!("no artifact can be had for {}", container.image);
     };
     let running =
-        Running { pod_address: sandbox.address().to_string(), node_address: sandbox.node_address().to_owned() };
+        RuntimeFields { pod_address: sandbox.address().to_string(), node_address: sandbox.node_address().to_owned() };
     let variables = environment::variables(image.environment(), container, pod, &running, keys)?;
-    let known = variables.iter().cloned().collect();
-    let mounts = container.volume_mounts.iter().map(|mount| place(mount, volumes, &known));
+    let variables_by_name = variables.iter().cloned().collect();
+    let mounts = container.volume_mounts.iter().map(|mount| resolve_mount(mount, volumes, &variables_by_name));
     let mounts = mounts.chain([mount_termination_log(container, sandbox)]).collect::<Result<_>>()?;
-    Ok(Root {
-        folder: sandbox.folder().join(name),
+    Ok(ContainerConfig {
+        folder: sandbox.dir().join(name),
         hostname: sandbox.hostname().to_owned(),
         mounts,
-        network_files: sandbox.folder().to_owned(),
+        network_files: sandbox.dir().to_owned(),
         read_only: container.security_context.read_only_root_filesystem,
         identity: identity(&pod.spec.security_context, &container.security_context)?,
         command_line: environment::command_line(container, &variables)?,
@@ -55,7 +55,7 @@ pub fn root(
 
 /// Returns the host file that is mounted at a container's `terminationMessagePath`.
 pub fn termination_log(container: &spec::Container, sandbox: &PodSandbox) -> PathBuf {
-    sandbox.folder().join(format!("{}.termination-log", container.name))
+    sandbox.dir().join(format!("{}.termination-log", container.name))
 }
 
 fn mount_termination_log(container: &spec::Container, sandbox: &PodSandbox) -> Result<Mount> {
@@ -65,7 +65,7 @@ fn mount_termination_log(container: &spec::Container, sandbox: &PodSandbox) -> R
     Ok(Mount { source, target: PathBuf::from(&container.termination_message_path), read_only: false })
 }
 
-fn place(
+fn resolve_mount(
     mount: &VolumeMount,
     volumes: &BTreeMap<String, PathBuf>,
     variables: &BTreeMap<String, String>,
@@ -97,5 +97,9 @@ fn identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Resu
 
 /// Returns the target of a container's probes.
 pub fn probe_target(container: &Container, sandbox: &PodSandbox) -> Target {
-    Target { namespace: sandbox.namespace(), address: sandbox.address().into(), inside: container.inside().clone() }
+    Target {
+        namespace: sandbox.namespace(),
+        address: sandbox.address().into(),
+        exec_handle: container.exec_handle().clone(),
+    }
 }

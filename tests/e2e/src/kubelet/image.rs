@@ -14,14 +14,14 @@ const NOT_RUNNABLE: [&str; 3] = ["rocketmq-dashboard", "rocketmq-console", "rock
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Image {
     /// A RocketMQ image.
-    RocketMq(Content),
+    RocketMq(ImageContent),
     /// An image whose content is not available to the tests.
     NotRunnable,
 }
 
 /// The content of a RocketMQ image.
 #[derive(Clone, Debug, Deserialize, Serialize, PartialEq, Eq)]
-pub struct Content {
+pub struct ImageContent {
     /// `ROCKETMQ_HOME` in the image.
     pub home: PathBuf,
     /// The host directory of the jars.
@@ -46,11 +46,11 @@ impl Image {
             bail!("no judge stands for the image {reference}");
         };
         let home = Path::new("/home/rocketmq").join(format!("rocketmq-{tag}"));
-        Ok(Self::RocketMq(Content { home, jars: jars.clone(), java_home: tools.java_home.clone() }))
+        Ok(Self::RocketMq(ImageContent { home, jars: jars.clone(), java_home: tools.java_home.clone() }))
     }
 }
 
-impl Content {
+impl ImageContent {
     /// Returns the environment variables of the image.
     ///
     /// `JDK_JAVA_OPTIONS` holds options that only the tests need, and that no manifest should set. RocketMQ 4.9 targets
@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reference_tells_the_version() {
+    fn image_tag_selects_the_version() {
         let tools = Tools {
             rocketmq: [("4.9.7".to_owned(), PathBuf::from("/jars"))].into(),
             ..serde_json::from_value(serde_json::json!({

@@ -18,7 +18,7 @@ pub mod observer;
 mod pod_sandbox;
 pub mod pods;
 mod probe;
-pub mod root;
+pub mod runtime;
 mod spec;
 mod status;
 pub mod volumes;
@@ -34,13 +34,13 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
+use crate::control_plane::client::{Client, Event};
 use crate::network::Network;
 use crate::node::Nodes;
-use crate::plane::client::{Client, Event};
 use crate::sandbox::Scratch;
 use crate::tools::Tools;
 use image::Image;
-use pods::{Ended, Entry};
+use pods::{PodHandle, Termination};
 use worker::Worker;
 
 /// The name of the broker's sidecar container.
@@ -61,20 +61,20 @@ pub struct Shared {
     network: Arc<Network>,
     logs: PathBuf,
     state: Mutex<State>,
-    ended: AtomicBool,
+    shutdown: AtomicBool,
 }
 
 #[derive(Debug, Default)]
 struct State {
-    pods: BTreeMap<String, Arc<Entry>>,
+    pods: BTreeMap<String, Arc<PodHandle>>,
     /// The address of each node.
     nodes: BTreeMap<String, String>,
     down: BTreeSet<String>,
     /// Nodes whose kubelet cannot reach the API server.
-    silent: BTreeSet<String>,
+    unreachable: BTreeSet<String>,
     failures: Vec<String>,
     notes: Vec<String>,
-    history: Vec<Ended>,
+    history: Vec<Termination>,
     not_runnable: BTreeSet<String>,
 }
 
@@ -95,7 +95,7 @@ impl Kubelet {
             network: Arc::clone(network),
             logs,
             state: Mutex::default(),
-            ended: AtomicBool::default(),
+            shutdown: AtomicBool::default(),
         });
         let watching = Arc::clone(&shared);
         thread::spawn(move || watching.watch());
@@ -118,49 +118,49 @@ impl Kubelet {
     }
 
     /// Disconnects a node's kubelet from the API server, or reconnects it. Its Pods keep running.
-    pub fn set_silent(&self, node: &str, silent: bool) {
+    pub fn set_unreachable(&self, node: &str, unreachable: bool) {
         let mut state = self.shared.state();
-        if silent {
-            state.silent.insert(node.to_owned())
+        if unreachable {
+            state.unreachable.insert(node.to_owned())
         } else {
-            state.silent.remove(node)
+            state.unreachable.remove(node)
         };
     }
 
     /// Returns true while a node reports no status, because it is disconnected or powered off.
-    pub fn is_silent(&self, node: &str) -> bool {
-        self.shared.is_silent(node)
+    pub fn is_unreachable(&self, node: &str) -> bool {
+        self.shared.is_unreachable(node)
     }
 
     /// Returns the Pod of this name, if one is bound to a node.
-    pub fn pod(&self, namespace: &str, name: &str) -> Option<Arc<Entry>> {
+    pub fn pod(&self, namespace: &str, name: &str) -> Option<Arc<PodHandle>> {
         let state = self.shared.state();
         let mut pods = state.pods.values().filter(|pod| !pod.gone.load(Ordering::Relaxed));
         pods.find(|pod| pod.namespace == namespace && pod.name == name).cloned()
     }
 
     /// Returns the Pods of a namespace.
-    pub fn pods(&self, namespace: &str) -> Vec<Arc<Entry>> {
+    pub fn pods(&self, namespace: &str) -> Vec<Arc<PodHandle>> {
         let state = self.shared.state();
         let pods = state.pods.values().filter(|pod| !pod.gone.load(Ordering::Relaxed));
         pods.filter(|pod| pod.namespace == namespace).cloned().collect()
     }
 
     /// Returns the Pods of a node.
-    pub fn pods_on(&self, node: &str) -> Vec<Arc<Entry>> {
+    pub fn pods_on(&self, node: &str) -> Vec<Arc<PodHandle>> {
         let state = self.shared.state();
         let pods = state.pods.values().filter(|pod| !pod.gone.load(Ordering::Relaxed));
         pods.filter(|pod| pod.node == node).cloned().collect()
     }
 
     /// Returns and clears the history of terminated containers.
-    pub fn take_history(&self) -> Vec<Ended> {
+    pub fn take_history(&self) -> Vec<Termination> {
         std::mem::take(&mut self.shared.state().history)
     }
 
     /// Returns the latest container termination of a Pod since the last call of [`Self::take_history`].
-    pub fn ended(&self, uid: &str) -> Option<Ended> {
-        self.shared.state().history.iter().rfind(|ended| ended.uid == uid).cloned()
+    pub fn last_termination(&self, uid: &str) -> Option<Termination> {
+        self.shared.state().history.iter().rfind(|termination| termination.uid == uid).cloned()
     }
 
     /// Returns and clears the non-fatal events.
@@ -189,7 +189,7 @@ impl Kubelet {
 
 impl Drop for Kubelet {
     fn drop(&mut self) {
-        self.shared.ended.store(true, Ordering::Relaxed);
+        self.shared.shutdown.store(true, Ordering::Relaxed);
     }
 }
 
@@ -202,13 +202,13 @@ impl Shared {
         self.state().down.contains(node)
     }
 
-    fn is_silent(&self, node: &str) -> bool {
+    fn is_unreachable(&self, node: &str) -> bool {
         let state = self.state();
-        state.silent.contains(node) || state.down.contains(node)
+        state.unreachable.contains(node) || state.down.contains(node)
     }
 
-    fn has_ended(&self, uid: &str) -> bool {
-        self.state().history.iter().any(|ended| ended.uid == uid)
+    fn has_terminated(&self, uid: &str) -> bool {
+        self.state().history.iter().any(|termination| termination.uid == uid)
     }
 
     fn node_address(&self, node: &str) -> Result<String> {
@@ -224,32 +224,32 @@ impl Shared {
     }
 
     /// Records a container termination, except for the coordinator sidecar.
-    fn remember(&self, ended: Ended) {
-        if ended.container != COORDINATOR {
-            self.state().history.push(ended);
+    fn record_termination(&self, termination: Termination) {
+        if termination.container != COORDINATOR {
+            self.state().history.push(termination);
         }
     }
 
-    fn report_status(&self, entry: &Entry, status: &Value) -> Result<()> {
-        let patch = json!({"metadata": {"uid": entry.uid}, "status": status});
-        match self.client.patch(&entry.object(), "/status", &patch) {
+    fn report_status(&self, handle: &PodHandle, status: &Value) -> Result<()> {
+        let patch = json!({"metadata": {"uid": handle.uid}, "status": status});
+        match self.client.patch(&handle.object(), "/status", &patch) {
             // The Pod was deleted, or replaced by one with the same name.
-            Err(error) if [404, 409].iter().any(|status| crate::plane::client::is_refused_with(&error, *status)) => {
+            Err(error) if [404, 409].iter().any(|status| crate::control_plane::client::has_status(&error, *status)) => {
                 Ok(())
             }
-            done => done.map(drop),
+            result => result.map(drop),
         }
     }
 
     /// Watches Pods until the run ends, and restarts the watch when it breaks.
     fn watch(self: Arc<Self>) {
-        while !self.ended.load(Ordering::Relaxed) {
+        while !self.shutdown.load(Ordering::Relaxed) {
             self.forget_deleted();
-            let ended = self.client.clone().watch("v1", "Pod", &mut |event| {
+            let result = self.client.clone().watch("v1", "Pod", &mut |event| {
                 self.observe(&event);
-                !self.ended.load(Ordering::Relaxed)
+                !self.shutdown.load(Ordering::Relaxed)
             });
-            if let Err(error) = ended {
+            if let Err(error) = result {
                 self.note(&format!("the watch of Pods: {error:#}"));
             }
             thread::sleep(Duration::from_millis(200));
@@ -258,45 +258,45 @@ impl Shared {
 
     /// Drops the Pods that were deleted between two watches, because neither watch reports them.
     fn forget_deleted(&self) {
-        let Ok(all) = self.client.list("v1", "Pod", None) else { return };
-        let is_there = |uid: &String| all.iter().any(|pod| pod["metadata"]["uid"] == **uid);
-        self.state().pods.retain(|uid, entry| {
-            entry.gone.fetch_or(!is_there(uid), Ordering::Relaxed);
-            is_there(uid)
+        let Ok(pods) = self.client.list("v1", "Pod", None) else { return };
+        let exists = |uid: &String| pods.iter().any(|pod| pod["metadata"]["uid"] == **uid);
+        self.state().pods.retain(|uid, handle| {
+            handle.gone.fetch_or(!exists(uid), Ordering::Relaxed);
+            exists(uid)
         });
     }
 
     fn observe(self: &Arc<Self>, event: &Event) {
-        let Some(fresh) = Entry::of(&event.object) else { return };
-        let known = self.state().pods.get(&fresh.uid).cloned();
-        let entry = known.clone().unwrap_or_else(|| Arc::new(fresh));
-        entry.observe(&event.object);
+        let Some(fresh) = PodHandle::from_object(&event.object) else { return };
+        let existing = self.state().pods.get(&fresh.uid).cloned();
+        let handle = existing.clone().unwrap_or_else(|| Arc::new(fresh));
+        handle.observe(&event.object);
         if self.tools.nodes() == Nodes::Real {
-            observer::update(self, &entry, &event.object);
+            observer::update(self, &handle, &event.object);
         }
         if event.kind == "DELETED" {
-            entry.gone.store(true, Ordering::Relaxed);
-            self.state().pods.remove(&entry.uid);
-        } else if known.is_none() {
-            self.state().pods.insert(entry.uid.clone(), Arc::clone(&entry));
+            handle.gone.store(true, Ordering::Relaxed);
+            self.state().pods.remove(&handle.uid);
+        } else if existing.is_none() {
+            self.state().pods.insert(handle.uid.clone(), Arc::clone(&handle));
             let (shared, object) = (Arc::clone(self), event.object.clone());
-            thread::spawn(move || shared.run(&entry, &object));
+            thread::spawn(move || shared.run(&handle, &object));
         }
     }
 
-    fn run(self: Arc<Self>, entry: &Arc<Entry>, object: &Value) {
-        let done = match self.image_that_cannot_run(object) {
-            _ if self.tools.nodes() == Nodes::Real => observer::follow(&self, entry),
-            Ok(None) => Worker::new(Arc::clone(&self), Arc::clone(entry), object).and_then(Worker::live),
-            Ok(Some(image)) => self.leave_unstarted(entry, object, &image),
+    fn run(self: Arc<Self>, handle: &Arc<PodHandle>, object: &Value) {
+        let result = match self.unavailable_image(object) {
+            _ if self.tools.nodes() == Nodes::Real => observer::follow(&self, handle),
+            Ok(None) => Worker::new(Arc::clone(&self), Arc::clone(handle), object).and_then(Worker::run),
+            Ok(Some(image)) => self.keep_pending(handle, object, &image),
             Err(error) => Err(error),
         };
-        if let Err(error) = done {
-            self.fail(format!("{}/{}: {error:#}", entry.namespace, entry.name));
+        if let Err(error) = result {
+            self.fail(format!("{}/{}: {error:#}", handle.namespace, handle.name));
         }
     }
 
-    fn image_that_cannot_run(&self, object: &Value) -> Result<Option<String>> {
+    fn unavailable_image(&self, object: &Value) -> Result<Option<String>> {
         for container in object["spec"]["containers"].as_array().into_iter().flatten() {
             let image = container["image"].as_str().unwrap_or_default();
             if Image::find(image, &self.tools)? == Image::NotRunnable {
@@ -307,17 +307,17 @@ impl Shared {
     }
 
     /// Keeps a Pod with an unavailable image in `ErrImagePull`, as on a node that cannot reach the registry.
-    fn leave_unstarted(&self, entry: &Entry, object: &Value, image: &str) -> Result<()> {
+    fn keep_pending(&self, handle: &PodHandle, object: &Value, image: &str) -> Result<()> {
         self.state().not_runnable.insert(image.to_owned());
         let name = &object["spec"]["containers"][0]["name"];
         let waiting = json!({"reason": "ErrImagePull", "message": "no artifact can be had for this image"});
         let status = json!({"name": name, "image": image, "imageID": "", "ready": false, "restartCount": 0,
             "state": {"waiting": waiting}});
-        self.report_status(entry, &json!({"phase": "Pending", "containerStatuses": [status]}))?;
-        while !entry.gone.load(Ordering::Relaxed) && !self.ended.load(Ordering::Relaxed) {
-            if entry.is_deleted() {
-                let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": entry.uid}});
-                return self.client.delete(&entry.object(), &options);
+        self.report_status(handle, &json!({"phase": "Pending", "containerStatuses": [status]}))?;
+        while !handle.gone.load(Ordering::Relaxed) && !self.shutdown.load(Ordering::Relaxed) {
+            if handle.is_deleted() {
+                let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": handle.uid}});
+                return self.client.delete(&handle.object(), &options);
             }
             thread::sleep(Duration::from_millis(100));
         }

@@ -15,70 +15,74 @@ use serde_json::Value;
 
 use super::Shared;
 use super::container::log_path;
-use super::pods::{Ended, Entry, View};
+use super::pods::{PodHandle, PodSnapshot, Termination};
 use super::volumes::node_path;
 
 const TICK: Duration = Duration::from_millis(100);
 
 /// Updates an entry from the status that the kubelet has reported.
-pub(super) fn update(shared: &Shared, entry: &Entry, pod: &Value) {
-    let (status, before) = (&pod["status"], entry.view());
+pub(super) fn update(shared: &Shared, handle: &PodHandle, pod: &Value) {
+    let (status, before) = (&pod["status"], handle.snapshot());
     let containers = status["containerStatuses"].as_array().map_or(&[][..], Vec::as_slice);
-    let all = |test: fn(&Value) -> bool| !containers.is_empty() && containers.iter().all(test);
+    let all_containers = |test: fn(&Value) -> bool| !containers.is_empty() && containers.iter().all(test);
     let restarts = containers.iter().filter_map(|container| container["restartCount"].as_u64()).sum::<u64>();
     let waiting = containers.iter().map(|container| &container["state"]["waiting"]).find(|state| state.is_object());
-    let view = View {
+    let snapshot = PodSnapshot {
         address: status["podIP"].as_str().and_then(|address| address.parse().ok()),
-        is_running: all(|container| container["state"]["running"].is_object()),
-        is_ready: all(|container| container["ready"] == true),
+        is_running: all_containers(|container| container["state"]["running"].is_object()),
+        is_ready: all_containers(|container| container["ready"] == true),
         restarts: u32::try_from(restarts).unwrap_or(u32::MAX),
         waiting: waiting.map(Value::to_string),
-        volumes: if before.volumes.is_empty() { volumes(shared, entry, pod) } else { before.volumes },
-        inside: None,
+        volumes: if before.volumes.is_empty() { volumes(shared, handle, pod) } else { before.volumes },
+        exec_handle: None,
     };
     let id = |container: &Value| Some(container["containerID"].as_str()?.rsplit('/').next()?.to_owned());
-    entry.publish_view(view, containers.iter().filter_map(id).collect());
-    for container in containers.iter().filter(|_| entry.is_deleted() && !shared.has_ended(&entry.uid)) {
+    handle.publish_snapshot(snapshot, containers.iter().filter_map(id).collect());
+    for container in containers.iter().filter(|_| handle.is_deleted() && !shared.has_terminated(&handle.uid)) {
         let code = container["state"]["terminated"]["exitCode"].as_i64().and_then(|code| i32::try_from(code).ok());
         if let (Some(name), Some(code)) = (container["name"].as_str(), code) {
-            shared.remember(Ended::new(entry, name, code));
+            shared.record_termination(Termination::new(handle, name, code));
         }
     }
 }
 
 /// Returns the directories of the Pod's emptyDir and local volumes.
-fn volumes(shared: &Shared, entry: &Entry, pod: &Value) -> BTreeMap<String, PathBuf> {
+fn volumes(shared: &Shared, handle: &PodHandle, pod: &Value) -> BTreeMap<String, PathBuf> {
     let directory = |volume: &Value| {
         let name = volume["name"].as_str()?;
-        let path = if let Some(claim) = volume["persistentVolumeClaim"]["claimName"].as_str() {
-            let claim = shared.client.get("v1", "PersistentVolumeClaim", Some(&entry.namespace), claim).ok()?;
-            let bound =
-                shared.client.get("v1", "PersistentVolume", None, claim["spec"]["volumeName"].as_str()?).ok()?;
+        let path = if let Some(pvc) = volume["persistentVolumeClaim"]["claimName"].as_str() {
+            let pvc = shared.client.get("v1", "PersistentVolumeClaim", Some(&handle.namespace), pvc).ok()?;
+            let bound = shared.client.get("v1", "PersistentVolume", None, pvc["spec"]["volumeName"].as_str()?).ok()?;
             bound["spec"]["local"]["path"].as_str()?.to_owned()
         } else {
             volume.get("emptyDir")?;
-            format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~empty-dir/{name}", entry.uid)
+            format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~empty-dir/{name}", handle.uid)
         };
-        Some((name.to_owned(), node_path(&shared.scratch, &entry.node, &path)))
+        Some((name.to_owned(), node_path(&shared.scratch, &handle.node, &path)))
     };
     pod["spec"]["volumes"].as_array().into_iter().flatten().filter_map(directory).collect()
 }
 
 /// Sends the signals that a scenario asks for and copies the container logs, until the Pod is gone.
-pub(super) fn follow(shared: &Shared, entry: &Entry) -> Result<()> {
+pub(super) fn follow(shared: &Shared, handle: &PodHandle) -> Result<()> {
     let mut copied = BTreeMap::new();
-    while !entry.gone.load(Ordering::Relaxed) && !shared.ended.load(Ordering::Relaxed) {
-        ensure!(!entry.held.load(Ordering::Relaxed), "a real kubelet cannot hold a container down: leave out `--real`");
-        ensure!(!shared.is_silent(&entry.node), "a real node cannot be disconnected: leave out `--real`");
-        for signal in entry.signal_asked().then_some(Signal::SIGKILL).into_iter().chain(entry.pause_asked()) {
-            let processes = processes(&entry.container_ids());
+    while !handle.gone.load(Ordering::Relaxed) && !shared.shutdown.load(Ordering::Relaxed) {
+        ensure!(
+            !handle.restart_blocked.load(Ordering::Relaxed),
+            "a real kubelet cannot hold a container down: leave out `--real`"
+        );
+        ensure!(!shared.is_unreachable(&handle.node), "a real node cannot be disconnected: leave out `--real`");
+        for signal in
+            handle.take_kill_request().then_some(Signal::SIGKILL).into_iter().chain(handle.take_pause_request())
+        {
+            let processes = processes(&handle.container_ids());
             ensure!(!processes.is_empty(), "no process to send {signal} to");
             for process in processes {
                 // A process that has exited meanwhile needs no signal.
                 let _ = kill(process, signal);
             }
         }
-        copy_logs(shared, entry, &mut copied)?;
+        copy_logs(shared, handle, &mut copied)?;
         thread::sleep(TICK);
     }
     Ok(())
@@ -95,8 +99,8 @@ pub fn processes(containers: &[String]) -> Vec<Pid> {
 }
 
 /// Appends new lines of the runtime's log files, which the kubelet deletes with the Pod, to the logs of the run.
-fn copy_logs(shared: &Shared, entry: &Entry, copied: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
-    let Entry { namespace, name, uid, node, .. } = entry;
+fn copy_logs(shared: &Shared, handle: &PodHandle, copied: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
+    let PodHandle { namespace, name, uid, node, .. } = handle;
     let list = |directory: PathBuf| fs::read_dir(directory).into_iter().flatten().flatten();
     for container in list(node_path(&shared.scratch, node, &format!("/var/log/pods/{namespace}_{name}_{uid}"))) {
         for path in list(container.path()).map(|file| file.path()) {

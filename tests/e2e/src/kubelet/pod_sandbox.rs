@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use anyhow::Result;
 
 use super::Shared;
-use super::pods::Entry;
+use super::pods::PodHandle;
 use super::spec::Pod;
 use crate::network::Host;
 use crate::network::dns::{DOMAIN, resolv_conf};
@@ -18,27 +18,27 @@ use crate::network::dns::{DOMAIN, resolv_conf};
 pub struct PodSandbox {
     host: Arc<Host>,
     address: Ipv4Addr,
-    folder: PathBuf,
+    dir: PathBuf,
     hostname: String,
     node_address: String,
 }
 
 impl PodSandbox {
     /// Creates a Pod's network namespace, `hosts` and `resolv.conf`.
-    pub fn new(shared: &Shared, entry: &Entry, pod: &Pod, folder: &Path) -> Result<Self> {
-        let node_address = shared.node_address(&entry.node)?;
+    pub fn new(shared: &Shared, handle: &PodHandle, pod: &Pod, dir: &Path) -> Result<Self> {
+        let node_address = shared.node_address(&handle.node)?;
         let (host, address) = if pod.spec.host_network {
-            (shared.network.of_node(&entry.node)?, node_address.parse()?)
+            (shared.network.host_network(&handle.node)?, node_address.parse()?)
         } else {
-            let host = shared.network.add_pod(&network_name(&entry.uid))?;
+            let host = shared.network.add_pod(&network_name(&handle.uid))?;
             let address = host.address();
             (Arc::new(host), address)
         };
-        entry.publish_host(&host);
-        let hostname = pod.spec.hostname.clone().unwrap_or_else(|| entry.name.clone());
-        std::fs::write(folder.join("hosts"), hosts(pod, &hostname, address))?;
-        std::fs::write(folder.join("resolv.conf"), resolv_conf(&entry.namespace))?;
-        Ok(Self { host, address, folder: folder.to_owned(), hostname, node_address })
+        handle.publish_host(&host);
+        let hostname = pod.spec.hostname.clone().unwrap_or_else(|| handle.name.clone());
+        std::fs::write(dir.join("hosts"), hosts(pod, &hostname, address))?;
+        std::fs::write(dir.join("resolv.conf"), resolv_conf(&handle.namespace))?;
+        Ok(Self { host, address, dir: dir.to_owned(), hostname, node_address })
     }
 
     pub fn address(&self) -> Ipv4Addr {
@@ -55,8 +55,8 @@ impl PodSandbox {
     }
 
     /// Returns the directory of the Pod's files.
-    pub fn folder(&self) -> &Path {
-        &self.folder
+    pub fn dir(&self) -> &Path {
+        &self.dir
     }
 
     pub fn hostname(&self) -> &str {

@@ -10,13 +10,13 @@ use anyhow::{Context, Result};
 use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 
-use super::container::Inside;
-use super::status::{Slot, is_unready};
+use super::container::ExecHandle;
+use super::status::{ContainerState, is_unready};
 use crate::network::Host;
 
 /// A Pod that is bound to a node. Scenarios use it to inspect the Pod and to inject faults.
 #[derive(Debug)]
-pub struct Entry {
+pub struct PodHandle {
     pub namespace: String,
     pub name: String,
     /// Distinguishes this Pod from a replacement with the same name.
@@ -25,14 +25,14 @@ pub struct Entry {
     /// The Pod object no longer exists.
     pub gone: AtomicBool,
     /// The test prevents the Pod's containers from starting.
-    pub(super) held: AtomicBool,
-    asked_to_kill: AtomicBool,
+    pub(super) restart_blocked: AtomicBool,
+    kill_requested: AtomicBool,
     /// A pending SIGSTOP or SIGCONT for all containers, or 0.
-    asked_to_pause: AtomicI32,
+    pending_signal: AtomicI32,
     /// The Pod's `Ready` condition on the API server is false.
-    called_unready: AtomicBool,
+    marked_unready: AtomicBool,
     deletion: Mutex<Option<u64>>,
-    view: Mutex<View>,
+    snapshot: Mutex<PodSnapshot>,
     peak_memory: AtomicU64,
     host: Mutex<Weak<Host>>,
     /// On a real node, the IDs of its current containers.
@@ -41,7 +41,7 @@ pub struct Entry {
 
 /// The state of a Pod at one moment.
 #[derive(Clone, Debug, Default)]
-pub struct View {
+pub struct PodSnapshot {
     /// The Pod IP, once it is assigned.
     pub address: Option<Ipv4Addr>,
     /// All containers are running.
@@ -55,12 +55,12 @@ pub struct View {
     /// The host directory of each volume.
     pub volumes: BTreeMap<String, PathBuf>,
     /// Runs commands in the most recently started container, other than the coordinator.
-    pub inside: Option<Inside>,
+    pub exec_handle: Option<ExecHandle>,
 }
 
 /// A terminated container.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ended {
+pub struct Termination {
     pub pod: String,
     pub uid: String,
     pub container: String,
@@ -72,9 +72,9 @@ pub struct Ended {
     pub peak_memory: u64,
 }
 
-impl Entry {
+impl PodHandle {
     /// Returns a handle for a Pod object, or `None` if the Pod is not bound to a node.
-    pub fn of(object: &Value) -> Option<Self> {
+    pub fn from_object(object: &Value) -> Option<Self> {
         let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).map(str::to_owned);
         Some(Self {
             node: text("/spec/nodeName")?,
@@ -82,12 +82,12 @@ impl Entry {
             name: text("/metadata/name")?,
             uid: text("/metadata/uid")?,
             gone: AtomicBool::default(),
-            held: AtomicBool::default(),
-            asked_to_kill: AtomicBool::default(),
-            asked_to_pause: AtomicI32::default(),
-            called_unready: AtomicBool::default(),
+            restart_blocked: AtomicBool::default(),
+            kill_requested: AtomicBool::default(),
+            pending_signal: AtomicI32::default(),
+            marked_unready: AtomicBool::default(),
             deletion: Mutex::default(),
-            view: Mutex::default(),
+            snapshot: Mutex::default(),
             peak_memory: AtomicU64::default(),
             host: Mutex::default(),
             container_ids: Mutex::default(),
@@ -96,7 +96,7 @@ impl Entry {
 
     /// Updates readiness and deletion state from the API server's object.
     pub fn observe(&self, object: &Value) {
-        self.called_unready.store(is_unready(&object["status"]), Ordering::Relaxed);
+        self.marked_unready.store(is_unready(&object["status"]), Ordering::Relaxed);
         if object["metadata"]["deletionTimestamp"].is_string() {
             let grace = object["metadata"]["deletionGracePeriodSeconds"].as_u64().unwrap_or_default();
             *self.deletion.lock().unwrap_or_else(PoisonError::into_inner) = Some(grace);
@@ -104,8 +104,8 @@ impl Entry {
     }
 
     /// Returns true if the Pod's `Ready` condition on the API server is false, regardless of which component set it.
-    pub fn is_called_unready(&self) -> bool {
-        self.called_unready.load(Ordering::Relaxed)
+    pub fn is_marked_unready(&self) -> bool {
+        self.marked_unready.load(Ordering::Relaxed)
     }
 
     /// Returns true if the Pod has a deletion timestamp.
@@ -119,35 +119,35 @@ impl Entry {
     }
 
     /// Prevents the Pod's containers from restarting.
-    pub fn hold(&self) {
-        self.held.store(true, Ordering::Relaxed);
+    pub fn block_restart(&self) {
+        self.restart_blocked.store(true, Ordering::Relaxed);
     }
 
     /// Undoes [`Self::block_restart`].
-    pub fn release(&self) {
-        self.held.store(false, Ordering::Relaxed);
+    pub fn allow_restart(&self) {
+        self.restart_blocked.store(false, Ordering::Relaxed);
     }
 
     /// Requests SIGKILL for all containers, to simulate a crash.
     pub fn kill(&self) {
-        self.asked_to_kill.store(true, Ordering::Relaxed);
+        self.kill_requested.store(true, Ordering::Relaxed);
     }
 
     /// Requests SIGSTOP or SIGCONT for all containers.
     pub fn freeze(&self, is_frozen: bool) {
-        self.asked_to_pause.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
+        self.pending_signal.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
     }
 
-    pub(super) fn pause_asked(&self) -> Option<Signal> {
-        Signal::try_from(self.asked_to_pause.swap(0, Ordering::Relaxed)).ok()
+    pub(super) fn take_pause_request(&self) -> Option<Signal> {
+        Signal::try_from(self.pending_signal.swap(0, Ordering::Relaxed)).ok()
     }
 
-    pub(super) fn signal_asked(&self) -> bool {
-        self.asked_to_kill.swap(false, Ordering::Relaxed)
+    pub(super) fn take_kill_request(&self) -> bool {
+        self.kill_requested.swap(false, Ordering::Relaxed)
     }
 
-    pub fn view(&self) -> View {
-        self.view.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    pub fn snapshot(&self) -> PodSnapshot {
+        self.snapshot.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Returns the Pod's network endpoint. Fails if it has none.
@@ -165,33 +165,33 @@ impl Entry {
         self.peak_memory.load(Ordering::Relaxed)
     }
 
-    pub(super) fn remember_memory(&self, peak: u64) {
+    pub(super) fn record_peak_memory(&self, peak: u64) {
         self.peak_memory.fetch_max(peak, Ordering::Relaxed);
     }
 
-    pub(super) fn publish(&self, address: Option<Ipv4Addr>, containers: &[Slot]) {
-        let mut view = self.view.lock().unwrap_or_else(PoisonError::into_inner);
-        view.address = address;
-        view.is_running = containers.iter().all(|slot| slot.running.is_some());
-        view.is_ready = containers.iter().all(Slot::is_ready);
-        view.restarts = containers.iter().map(|slot| slot.restarts).sum();
-        view.waiting =
-            containers.iter().find_map(|slot| slot.waiting.as_ref().map(|(why, text)| format!("{why}: {text}")));
+    pub(super) fn publish(&self, address: Option<Ipv4Addr>, containers: &[ContainerState]) {
+        let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
+        snapshot.address = address;
+        snapshot.is_running = containers.iter().all(|state| state.running.is_some());
+        snapshot.is_ready = containers.iter().all(ContainerState::is_ready);
+        snapshot.restarts = containers.iter().map(|state| state.restarts).sum();
+        snapshot.waiting =
+            containers.iter().find_map(|state| state.waiting.as_ref().map(|(why, text)| format!("{why}: {text}")));
     }
 
-    pub(super) fn publish_view(&self, view: View, container_ids: Vec<String>) {
+    pub(super) fn publish_snapshot(&self, snapshot: PodSnapshot, container_ids: Vec<String>) {
         *self.container_ids.lock().unwrap_or_else(PoisonError::into_inner) = container_ids;
-        *self.view.lock().unwrap_or_else(PoisonError::into_inner) = view;
+        *self.snapshot.lock().unwrap_or_else(PoisonError::into_inner) = snapshot;
     }
 
     pub(super) fn container_ids(&self) -> Vec<String> {
         self.container_ids.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    pub(super) fn publish_container(&self, volumes: BTreeMap<String, PathBuf>, inside: &Inside) {
-        let mut view = self.view.lock().unwrap_or_else(PoisonError::into_inner);
-        view.volumes = volumes;
-        view.inside = Some(inside.clone());
+    pub(super) fn publish_container(&self, volumes: BTreeMap<String, PathBuf>, exec_handle: &ExecHandle) {
+        let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
+        snapshot.volumes = volumes;
+        snapshot.exec_handle = Some(exec_handle.clone());
     }
 
     /// Returns a minimal object that identifies the Pod in API requests.
@@ -201,16 +201,16 @@ impl Entry {
     }
 }
 
-impl Ended {
-    pub(super) fn new(entry: &Entry, container: &str, exit_code: i32) -> Self {
-        let volumes = entry.view().volumes;
+impl Termination {
+    pub(super) fn new(handle: &PodHandle, container: &str, exit_code: i32) -> Self {
+        let volumes = handle.snapshot().volumes;
         Self {
-            pod: entry.name.clone(),
-            uid: entry.uid.clone(),
+            pod: handle.name.clone(),
+            uid: handle.uid.clone(),
             container: container.to_owned(),
             exit_code,
             left_abort: volumes.get("store").is_some_and(|store| store.join("abort").exists()),
-            peak_memory: entry.peak_memory(),
+            peak_memory: handle.peak_memory(),
         }
     }
 }

@@ -16,7 +16,7 @@ use anyhow::{Context, Result, bail};
 use nix::sched::{CloneFlags, setns};
 use nix::sys::signal::{Signal, kill};
 
-use super::container::{Inside, child_of};
+use super::container::{ExecHandle, child_of};
 use super::spec;
 
 /// The factor by which initial delays and TCP probe periods are shortened.
@@ -24,19 +24,19 @@ pub const SCALE: u32 = 10;
 
 /// The probe results of one container, shared with the probing thread.
 #[derive(Debug, Default)]
-pub struct Findings {
+pub struct ProbeResults {
     /// The startup probe has succeeded, or there is none.
     pub started: AtomicBool,
     /// The readiness probe succeeds, or the container has started and has no readiness probe.
     pub ready: AtomicBool,
     /// The startup or liveness probe has reached its failure threshold.
     pub failed: AtomicBool,
-    ended: AtomicBool,
+    shutdown: AtomicBool,
 }
 
 /// The thread that probes one container. Dropping this stops it.
 #[derive(Debug)]
-pub struct Prober(Arc<Findings>);
+pub struct Prober(Arc<ProbeResults>);
 
 /// The container to probe.
 #[derive(Debug)]
@@ -47,43 +47,44 @@ pub struct Target {
     /// The address of the Pod.
     pub address: IpAddr,
     /// Runs exec probes.
-    pub inside: Inside,
+    pub exec_handle: ExecHandle,
 }
 
 impl Prober {
     /// Starts probing a container.
     pub fn start(container: &spec::Container, target: Target) -> Result<Self> {
-        let findings = Arc::new(Findings::default());
-        let questions = Questions {
-            startup: Question::new(container.startup_probe.as_ref(), container)?.map(Question::patient),
-            liveness: Question::new(container.liveness_probe.as_ref(), container)?,
-            readiness: Question::new(container.readiness_probe.as_ref(), container)?,
+        let results = Arc::new(ProbeResults::default());
+        let probes = Probes {
+            startup: ProbeRunner::new(container.startup_probe.as_ref(), container)?
+                .map(ProbeRunner::with_unscaled_timeout),
+            liveness: ProbeRunner::new(container.liveness_probe.as_ref(), container)?,
+            readiness: ProbeRunner::new(container.readiness_probe.as_ref(), container)?,
         };
-        let shared = Arc::clone(&findings);
-        thread::spawn(move || questions.ask_until_ended(&target, &shared));
-        Ok(Self(findings))
+        let shared = Arc::clone(&results);
+        thread::spawn(move || probes.run_until_shutdown(&target, &shared));
+        Ok(Self(results))
     }
 
     /// Returns the current results.
-    pub fn findings(&self) -> &Findings {
+    pub fn results(&self) -> &ProbeResults {
         &self.0
     }
 }
 
 impl Drop for Prober {
     fn drop(&mut self) {
-        self.0.ended.store(true, Ordering::Relaxed);
+        self.0.shutdown.store(true, Ordering::Relaxed);
     }
 }
 
-struct Questions {
-    startup: Option<Question>,
-    liveness: Option<Question>,
-    readiness: Option<Question>,
+struct Probes {
+    startup: Option<ProbeRunner>,
+    liveness: Option<ProbeRunner>,
+    readiness: Option<ProbeRunner>,
 }
 
 /// A probe with its counts of consecutive successes and failures.
-struct Question {
+struct ProbeRunner {
     probe: spec::Probe,
     port: Option<u16>,
     next: Instant,
@@ -91,7 +92,7 @@ struct Question {
     failures: u32,
 }
 
-impl Question {
+impl ProbeRunner {
     fn new(probe: Option<&spec::Probe>, container: &spec::Container) -> Result<Option<Self>> {
         let Some(probe) = probe.cloned() else { return Ok(None) };
         let port = match &probe.tcp_socket {
@@ -105,13 +106,13 @@ impl Question {
         Ok(Some(Self { probe, port, next, successes: 0, failures: 0 }))
     }
 
-    fn patient(mut self) -> Self {
+    fn with_unscaled_timeout(mut self) -> Self {
         self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(SCALE);
         self
     }
 
     /// Runs the probe if it is due. Returns the result once a threshold is reached.
-    fn ask(&mut self, target: &Target) -> Option<bool> {
+    fn run_if_due(&mut self, target: &Target) -> Option<bool> {
         if Instant::now() < self.next {
             return None;
         }
@@ -132,7 +133,7 @@ impl Question {
         if let Some(port) = self.port {
             return TcpStream::connect_timeout(&SocketAddr::new(target.address, port), timeout).is_ok();
         }
-        let command = self.probe.exec.as_ref().and_then(|exec| target.inside.exec(&exec.command));
+        let command = self.probe.exec.as_ref().and_then(|exec| target.exec_handle.exec(&exec.command));
         command.is_some_and(|mut command| succeeds_within(&mut command, timeout))
     }
 }
@@ -151,38 +152,38 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
     }
     // `nsenter` forwards no signals, and an orphaned probe process would keep the Pod from terminating.
     match child_of(child.id()) {
-        Some(asked) => drop(kill(asked, Signal::SIGKILL)),
+        Some(probe_process) => drop(kill(probe_process, Signal::SIGKILL)),
         None => drop(child.kill()),
     }
     let _ = child.wait();
     false
 }
 
-impl Questions {
-    fn ask_until_ended(mut self, target: &Target, findings: &Findings) {
+impl Probes {
+    fn run_until_shutdown(mut self, target: &Target, results: &ProbeResults) {
         let entered = File::open(&target.namespace).is_ok_and(|file| setns(file, CloneFlags::CLONE_NEWNET).is_ok());
-        findings.failed.store(!entered, Ordering::Relaxed);
-        while entered && !findings.ended.load(Ordering::Relaxed) {
-            self.ask_once(target, findings);
+        results.failed.store(!entered, Ordering::Relaxed);
+        while entered && !results.shutdown.load(Ordering::Relaxed) {
+            self.run_once(target, results);
             thread::sleep(Duration::from_millis(50));
         }
     }
 
-    fn ask_once(&mut self, target: &Target, findings: &Findings) {
-        if !findings.started.load(Ordering::Relaxed) {
-            match self.startup.as_mut().map_or(Some(true), |startup| startup.ask(target)) {
+    fn run_once(&mut self, target: &Target, results: &ProbeResults) {
+        if !results.started.load(Ordering::Relaxed) {
+            match self.startup.as_mut().map_or(Some(true), |startup| startup.run_if_due(target)) {
                 None => return,
-                Some(verdict) => record(&findings.started, &findings.failed, verdict),
+                Some(verdict) => record(&results.started, &results.failed, verdict),
             }
-            if !findings.started.load(Ordering::Relaxed) {
+            if !results.started.load(Ordering::Relaxed) {
                 return;
             }
         }
-        if let Some(ready) = self.readiness.as_mut().map_or(Some(true), |readiness| readiness.ask(target)) {
-            findings.ready.store(ready, Ordering::Relaxed);
+        if let Some(ready) = self.readiness.as_mut().map_or(Some(true), |readiness| readiness.run_if_due(target)) {
+            results.ready.store(ready, Ordering::Relaxed);
         }
-        if self.liveness.as_mut().and_then(|liveness| liveness.ask(target)) == Some(false) {
-            findings.failed.store(true, Ordering::Relaxed);
+        if self.liveness.as_mut().and_then(|liveness| liveness.run_if_due(target)) == Some(false) {
+            results.failed.store(true, Ordering::Relaxed);
         }
     }
 }

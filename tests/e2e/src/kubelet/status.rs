@@ -11,14 +11,14 @@ use super::spec::{self, RestartPolicy};
 
 /// The state of one container of a Pod, across restarts.
 #[derive(Debug)]
-pub struct Slot {
+pub struct ContainerState {
     pub spec: spec::Container,
     /// The running instance and its prober.
     pub running: Option<(Container, Prober)>,
     /// The start time of the latest instance.
     pub started_at: String,
     /// The exit code and finish time of the last terminated instance.
-    pub ended: Option<(i32, String)>,
+    pub terminated: Option<(i32, String)>,
     /// The termination message of the last terminated instance.
     pub message: String,
     /// When to send SIGKILL if the container ignores the SIGTERM that follows a failed probe.
@@ -28,21 +28,21 @@ pub struct Slot {
     pub waiting: Option<(&'static str, String)>,
 }
 
-impl Slot {
+impl ContainerState {
     /// Returns the state of a container that has never started.
     pub fn new(spec: spec::Container) -> Self {
         let (started_at, message) = Default::default();
-        Self { spec, running: None, started_at, ended: None, message, kill_at: None, restarts: 0, waiting: None }
+        Self { spec, running: None, started_at, terminated: None, message, kill_at: None, restarts: 0, waiting: None }
     }
 
     /// Returns true if the container is running and passes its readiness probe.
     pub fn is_ready(&self) -> bool {
-        self.running.as_ref().is_some_and(|(_, prober)| prober.findings().ready.load(Ordering::Relaxed))
+        self.running.as_ref().is_some_and(|(_, prober)| prober.results().ready.load(Ordering::Relaxed))
     }
 
     /// Returns true if the container has exited and the restart policy does not restart it.
     pub fn is_done(&self, policy: RestartPolicy) -> bool {
-        let Some((code, _)) = self.ended.as_ref().filter(|_| self.running.is_none()) else { return false };
+        let Some((code, _)) = self.terminated.as_ref().filter(|_| self.running.is_none()) else { return false };
         match policy {
             RestartPolicy::Always => false,
             RestartPolicy::OnFailure => *code == 0,
@@ -50,10 +50,9 @@ impl Slot {
         }
     }
 
-    fn status(&self, done: bool) -> Value {
-        let started =
-            self.running.as_ref().is_some_and(|(_, prober)| prober.findings().started.load(Ordering::Relaxed));
-        let last = self.ended.as_ref().map(|(code, at)| {
+    fn status(&self, is_finished: bool) -> Value {
+        let started = self.running.as_ref().is_some_and(|(_, prober)| prober.results().started.load(Ordering::Relaxed));
+        let last = self.terminated.as_ref().map(|(code, at)| {
             let reason = if *code == 0 { "Completed" } else { "Error" };
             json!({"terminated": {
                 "exitCode": code, "reason": reason, "message": self.message,
@@ -62,14 +61,14 @@ impl Slot {
         });
         let (state, last) = match (&self.running, last) {
             (Some(_), last) => (json!({"running": {"startedAt": self.started_at}}), last),
-            (None, Some(last)) if done => (last, None),
+            (None, Some(last)) if is_finished => (last, None),
             (None, last) => (self.waiting_state(), last),
         };
         json!({
             "name": self.spec.name,
             "image": self.spec.image,
             "imageID": format!("judge://{}", self.spec.image),
-            "ready": self.is_ready() || (done && self.ended.as_ref().is_some_and(|(code, _)| *code == 0)),
+            "ready": self.is_ready() || (is_finished && self.terminated.as_ref().is_some_and(|(code, _)| *code == 0)),
             "started": started,
             "restartCount": self.restarts,
             "state": state,
@@ -99,13 +98,13 @@ pub enum Phase {
 }
 
 /// The inputs from which a Pod's status is computed.
-pub struct Report<'a> {
+pub struct StatusInputs<'a> {
     pub policy: RestartPolicy,
     pub pod_address: Option<String>,
     pub node_address: &'a str,
     pub started_at: &'a str,
-    pub init: &'a [Slot],
-    pub containers: &'a [Slot],
+    pub init: &'a [ContainerState],
+    pub containers: &'a [ContainerState],
     /// The previously reported status, or initially the conditions that other components wrote.
     pub previous: &'a Value,
     pub now: &'a str,
@@ -119,25 +118,27 @@ pub fn is_unready(status: &Value) -> bool {
     conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "False")
 }
 
-impl Report<'_> {
+impl StatusInputs<'_> {
     /// Returns the Pod's phase.
     pub fn phase(&self) -> Phase {
-        let done = |slot: &Slot| slot.is_done(self.policy) || (self.stopped && slot.ended.is_some());
-        if self.containers.iter().all(done) {
-            let clean = self.containers.iter().all(|slot| slot.ended.as_ref().is_some_and(|(code, _)| *code == 0));
+        let is_finished =
+            |state: &ContainerState| state.is_done(self.policy) || (self.stopped && state.terminated.is_some());
+        if self.containers.iter().all(is_finished) {
+            let clean =
+                self.containers.iter().all(|state| state.terminated.as_ref().is_some_and(|(code, _)| *code == 0));
             return if clean { Phase::Succeeded } else { Phase::Failed };
         }
-        let was_started = |slot: &Slot| slot.running.is_some() || slot.ended.is_some();
+        let was_started = |state: &ContainerState| state.running.is_some() || state.terminated.is_some();
         if self.containers.iter().all(was_started) { Phase::Running } else { Phase::Pending }
     }
 
     pub fn status(&self) -> Value {
         let phase = self.phase();
-        let initialized = self.init.iter().all(|slot| slot.is_done(RestartPolicy::OnFailure));
-        let ready = phase == Phase::Running && !self.stopped && self.containers.iter().all(Slot::is_ready);
-        let statuses = |slots: &[Slot]| -> Vec<Value> {
-            let done = |slot: &Slot| slot.is_done(self.policy) || self.stopped;
-            slots.iter().map(|slot| slot.status(done(slot))).collect()
+        let initialized = self.init.iter().all(|state| state.is_done(RestartPolicy::OnFailure));
+        let ready = phase == Phase::Running && !self.stopped && self.containers.iter().all(ContainerState::is_ready);
+        let statuses = |states: &[ContainerState]| -> Vec<Value> {
+            let is_finished = |state: &ContainerState| state.is_done(self.policy) || self.stopped;
+            states.iter().map(|state| state.status(is_finished(state))).collect()
         };
         let conditions =
             [("PodScheduled", true), ("Initialized", initialized), ("ContainersReady", ready), ("Ready", ready)];
@@ -158,8 +159,11 @@ impl Report<'_> {
     fn condition(&self, name: &str, is_true: bool) -> Value {
         let status = if is_true { "True" } else { "False" };
         let conditions = self.previous["conditions"].as_array();
-        let same = conditions.into_iter().flatten().find(|known| known["type"] == name && known["status"] == status);
-        let since = same.and_then(|known| known["lastTransitionTime"].as_str()).unwrap_or(self.now);
+        let same = conditions
+            .into_iter()
+            .flatten()
+            .find(|condition| condition["type"] == name && condition["status"] == status);
+        let since = same.and_then(|condition| condition["lastTransitionTime"].as_str()).unwrap_or(self.now);
         json!({"type": name, "status": status, "lastTransitionTime": since})
     }
 }

@@ -10,14 +10,14 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde_json::Value;
 
 use super::spec::{ConfigMapVolume, EmptyDir, Item, Pod, ProjectedVolume, Volume, VolumeSource};
-use crate::plane::client::Client;
+use crate::control_plane::client::Client;
 use crate::sandbox::{Scratch, tmpfs};
 
 /// The content of a ConfigMap or a Secret, by key.
 pub type Data = BTreeMap<String, Vec<u8>>;
 
 /// Reads ConfigMaps and Secrets. Both methods return `None` if the object does not exist.
-pub trait Keys {
+pub trait KeySource {
     /// Returns the `data` and the decoded `binaryData` of a ConfigMap.
     fn config_map(&self, name: &str) -> Result<Option<Data>>;
     /// Returns the decoded data of a Secret.
@@ -26,7 +26,7 @@ pub trait Keys {
 
 /// Prepares volumes from the objects of one namespace and the disk of one node.
 #[derive(Clone, Debug)]
-pub struct Source {
+pub struct VolumeBuilder {
     pub client: Client,
     pub namespace: String,
     pub node: String,
@@ -43,15 +43,15 @@ pub fn shared_path(scratch: &Scratch, path: &str) -> PathBuf {
     scratch.path("shared").join(path.trim_start_matches('/'))
 }
 
-impl Keys for Source {
+impl KeySource for VolumeBuilder {
     fn config_map(&self, name: &str) -> Result<Option<Data>> {
-        let found = self.client.find(&format!("/api/v1/namespaces/{}/configmaps/{name}", self.namespace))?;
-        found.as_ref().map(config_map_data).transpose()
+        let config_object = self.client.find(&format!("/api/v1/namespaces/{}/configmaps/{name}", self.namespace))?;
+        config_object.as_ref().map(config_map_data).transpose()
     }
 
     fn secret(&self, name: &str) -> Result<Option<Data>> {
-        let found = self.client.find(&format!("/api/v1/namespaces/{}/secrets/{name}", self.namespace))?;
-        found.map(|object| decode(&object["data"])).transpose()
+        let config_object = self.client.find(&format!("/api/v1/namespaces/{}/secrets/{name}", self.namespace))?;
+        config_object.map(|object| decode(&object["data"])).transpose()
     }
 }
 
@@ -73,67 +73,67 @@ fn decode(map: &Value) -> Result<Data> {
     entries(map).map(decoded).collect()
 }
 
-impl Source {
+impl VolumeBuilder {
     /// Creates the directories of a Pod's volumes. The inner `Err` is the reason why the Pod must wait for a volume.
-    pub fn prepare(&self, pod: &Pod, folder: &Path) -> Result<Result<BTreeMap<String, PathBuf>, String>> {
-        let mut folders = BTreeMap::new();
+    pub fn prepare(&self, pod: &Pod, dir: &Path) -> Result<Result<BTreeMap<String, PathBuf>, String>> {
+        let mut dirs = BTreeMap::new();
         for volume in &pod.spec.volumes {
-            match self.one(volume, &folder.join(&volume.name), pod.spec.security_context.fs_group)? {
-                Ok(path) => folders.insert(volume.name.clone(), path),
+            match self.prepare_volume(volume, &dir.join(&volume.name), pod.spec.security_context.fs_group)? {
+                Ok(path) => dirs.insert(volume.name.clone(), path),
                 Err(reason) => return Ok(Err(reason)),
             };
         }
-        Ok(Ok(folders))
+        Ok(Ok(dirs))
     }
 
-    fn one(&self, volume: &Volume, folder: &Path, group: Option<u32>) -> Result<Result<PathBuf, String>> {
+    fn prepare_volume(&self, volume: &Volume, dir: &Path, group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let written = match &volume.source {
-            VolumeSource::EmptyDir(source) => empty(folder, source, group).map(Ok),
-            VolumeSource::Projected(source) => self.projected(source, folder),
-            VolumeSource::ConfigMap(source) => self.of_config_map(source, folder),
+            VolumeSource::EmptyDir(source) => create_empty_dir(dir, source, group).map(Ok),
+            VolumeSource::Projected(source) => self.write_projected(source, dir),
+            VolumeSource::ConfigMap(source) => self.write_config_map(source, dir),
             VolumeSource::Secret(source) => {
-                self.of_secret(&source.secret_name, (&source.items, source.default_mode), folder)
+                self.write_secret(&source.secret_name, (&source.items, source.default_mode), dir)
             }
-            VolumeSource::PersistentVolumeClaim(source) => return self.of_claim(&source.claim_name, group),
+            VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, group),
             VolumeSource::HostPath(source) => {
                 let path = node_path(&self.scratch, &self.node, &source.path);
                 return match source.kind.as_str() {
-                    "DirectoryOrCreate" => made(&path).map(Ok),
+                    "DirectoryOrCreate" => create_directory(&path).map(Ok),
                     "" | "Directory" => Ok(existing(path)),
                     other => bail!("the kubelet of these tests knows no hostPath of type {other}"),
                 };
             }
         };
-        Ok(written?.map(|()| folder.to_owned()))
+        Ok(written?.map(|()| dir.to_owned()))
     }
 
-    fn of_config_map(&self, source: &ConfigMapVolume, folder: &Path) -> Result<Result<(), String>> {
+    fn write_config_map(&self, source: &ConfigMapVolume, dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.config_map(&source.name)? else {
             // A kubelet keeps a mounted volume's files after its ConfigMap is deleted, also across container restarts.
-            return Ok(if folder.is_dir() { Ok(()) } else { Err(format!("configmap \"{}\" not found", source.name)) });
+            return Ok(if dir.is_dir() { Ok(()) } else { Err(format!("configmap \"{}\" not found", source.name)) });
         };
-        write_keys(folder, &data, &source.items, source.default_mode)
+        write_keys(dir, &data, &source.items, source.default_mode)
     }
 
-    fn of_secret(&self, name: &str, (items, mode): (&[Item], u32), folder: &Path) -> Result<Result<(), String>> {
+    fn write_secret(&self, name: &str, (items, mode): (&[Item], u32), dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.secret(name)? else { return Ok(Err(format!("secret \"{name}\" not found"))) };
-        write_keys(folder, &data, items, mode)
+        write_keys(dir, &data, items, mode)
     }
 
-    fn projected(&self, source: &ProjectedVolume, folder: &Path) -> Result<Result<(), String>> {
-        made(folder)?;
+    fn write_projected(&self, source: &ProjectedVolume, dir: &Path) -> Result<Result<(), String>> {
+        create_directory(dir)?;
         for secret in source.sources.iter().filter_map(|source| source.secret.as_ref()) {
-            if let Err(reason) = self.of_secret(&secret.name, (&secret.items, source.default_mode), folder)? {
+            if let Err(reason) = self.write_secret(&secret.name, (&secret.items, source.default_mode), dir)? {
                 return Ok(Err(reason));
             }
         }
         Ok(Ok(()))
     }
 
-    fn of_claim(&self, claim: &str, group: Option<u32>) -> Result<Result<PathBuf, String>> {
-        let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{claim}", self.namespace);
-        let claim = self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {claim}"))?;
-        let name = claim["spec"]["volumeName"].as_str().context("a scheduled Pod whose claim is not bound")?;
+    fn pvc_directory(&self, pvc: &str, group: Option<u32>) -> Result<Result<PathBuf, String>> {
+        let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{pvc}", self.namespace);
+        let pvc = self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;
+        let name = pvc["spec"]["volumeName"].as_str().context("a scheduled Pod whose claim is not bound")?;
         let volume = self.client.get("v1", "PersistentVolume", None, name)?;
         let text = |pointer: &str| volume.pointer(pointer).and_then(Value::as_str);
         let path = match (text("/spec/local/path"), text("/spec/nfs/path")) {
@@ -145,13 +145,13 @@ impl Source {
             return Ok(Err(reason));
         }
         if let Some(group) = group {
-            give_to_group(&path, group)?;
+            apply_fs_group(&path, group)?;
         }
         Ok(Ok(path))
     }
 }
 
-fn made(path: &Path) -> Result<PathBuf> {
+fn create_directory(path: &Path) -> Result<PathBuf> {
     fs::create_dir_all(path).with_context(|| format!("cannot make {}", path.display()))?;
     Ok(path.to_owned())
 }
@@ -162,16 +162,16 @@ fn existing(path: PathBuf) -> Result<PathBuf, String> {
 
 /// Creates an `emptyDir`. A size limit becomes the size of a tmpfs, so excess writes fail instead of causing an
 /// eviction.
-fn empty(folder: &Path, source: &EmptyDir, group: Option<u32>) -> Result<()> {
-    if folder.is_dir() {
+fn create_empty_dir(dir: &Path, source: &EmptyDir, group: Option<u32>) -> Result<()> {
+    if dir.is_dir() {
         return Ok(());
     }
-    made(folder)?;
+    create_directory(dir)?;
     if let Some(limit) = &source.size_limit {
-        tmpfs(folder, &format!("size={}", bytes(limit)?))?;
+        tmpfs(dir, &format!("size={}", bytes(limit)?))?;
     }
-    fs::set_permissions(folder, fs::Permissions::from_mode(0o777))?;
-    group.map_or(Ok(()), |group| give_to_group(folder, group))
+    fs::set_permissions(dir, fs::Permissions::from_mode(0o777))?;
+    group.map_or(Ok(()), |group| apply_fs_group(dir, group))
 }
 
 /// Parses a quantity such as `64Mi` into bytes.
@@ -189,19 +189,19 @@ pub fn bytes(quantity: &str) -> Result<u64> {
     Ok(digits.parse::<u64>().with_context(|| format!("{quantity} is no whole number"))? * unit)
 }
 
-fn write_keys(folder: &Path, data: &Data, items: &[Item], default_mode: u32) -> Result<Result<(), String>> {
-    made(folder)?;
-    let all: Vec<(&str, &str, u32)> = match items {
+fn write_keys(dir: &Path, data: &Data, items: &[Item], default_mode: u32) -> Result<Result<(), String>> {
+    create_directory(dir)?;
+    let files: Vec<(&str, &str, u32)> = match items {
         [] => data.keys().map(|key| (key.as_str(), key.as_str(), default_mode)).collect(),
         items => items
             .iter()
             .map(|item| (item.key.as_str(), item.path.as_str(), item.mode.unwrap_or(default_mode)))
             .collect(),
     };
-    for (key, path, mode) in all {
+    for (key, path, mode) in files {
         let Some(content) = data.get(key) else { return Ok(Err(format!("references non-existent config key: {key}"))) };
-        let file = folder.join(path);
-        file.parent().map_or(Ok(()), |parent| made(parent).map(drop))?;
+        let file = dir.join(path);
+        file.parent().map_or(Ok(()), |parent| create_directory(parent).map(drop))?;
         // Rewriting an unchanged file would briefly truncate a jar that another container has open.
         if !fs::read(&file).is_ok_and(|old| old == *content) {
             fs::write(&file, content)?;
@@ -212,7 +212,7 @@ fn write_keys(folder: &Path, data: &Data, items: &[Item], default_mode: u32) -> 
 }
 
 /// Applies `fsGroup` recursively: group ownership, group write permission, and the setgid bit on directories.
-fn give_to_group(path: &Path, group: u32) -> Result<()> {
+fn apply_fs_group(path: &Path, group: u32) -> Result<()> {
     let metadata = fs::symlink_metadata(path)?;
     if metadata.is_symlink() {
         return Ok(());
@@ -222,7 +222,7 @@ fn give_to_group(path: &Path, group: u32) -> Result<()> {
     fs::set_permissions(path, fs::Permissions::from_mode(metadata.permissions().mode() | bits))?;
     if metadata.is_dir() {
         for entry in fs::read_dir(path)? {
-            give_to_group(&entry?.path(), group)?;
+            apply_fs_group(&entry?.path(), group)?;
         }
     }
     Ok(())
@@ -242,8 +242,8 @@ mod tests {
     #[test]
     fn a_config_map_has_text_and_binary_keys() {
         let object = serde_json::json!({"data": {"run.sh": "exec"}, "binaryData": {"a.jar": "UEv/AA=="}});
-        let wanted = Data::from([("a.jar".into(), b"PK\xff\0".into()), ("run.sh".into(), b"exec".into())]);
-        assert_eq!(config_map_data(&object).unwrap(), wanted);
+        let expected = Data::from([("a.jar".into(), b"PK\xff\0".into()), ("run.sh".into(), b"exec".into())]);
+        assert_eq!(config_map_data(&object).unwrap(), expected);
         assert!(config_map_data(&serde_json::json!({"binaryData": {"a.jar": "a*b"}})).is_err());
     }
 }

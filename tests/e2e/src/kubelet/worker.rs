@@ -12,29 +12,29 @@ use serde_json::{Value, json};
 
 use super::container::{Container, log_path};
 use super::pod_sandbox::PodSandbox;
-use super::pods::{Ended, Entry};
+use super::pods::{PodHandle, Termination};
 use super::probe::Prober;
 use super::spec::{Pod, RestartPolicy};
-use super::status::{Report, Slot, is_unready};
-use super::volumes::{Source, bytes};
+use super::status::{ContainerState, StatusInputs, is_unready};
+use super::volumes::{VolumeBuilder, bytes};
 use super::{Shared, create};
-use crate::plane::client::is_unanswered;
+use crate::control_plane::client::is_unavailable;
 
 /// The initial restart back-off, which doubles with each restart. A real kubelet starts at 10 s.
-const BACK_OFF: Duration = Duration::from_secs(1);
-const LONGEST_BACK_OFF: Duration = Duration::from_secs(30);
+const INITIAL_BACK_OFF: Duration = Duration::from_secs(1);
+const MAX_BACK_OFF: Duration = Duration::from_secs(30);
 /// The back-off is reset after a container has run for this long.
-const FORGIVEN_AFTER: Duration = Duration::from_mins(1);
+const BACK_OFF_RESET: Duration = Duration::from_mins(1);
 
 pub(super) struct Worker {
     shared: Arc<Shared>,
-    entry: Arc<Entry>,
+    handle: Arc<PodHandle>,
     pod: Pod,
-    folder: PathBuf,
-    source: Source,
+    dir: PathBuf,
+    volumes: VolumeBuilder,
     sandbox: Option<PodSandbox>,
-    init: Vec<Slot>,
-    containers: Vec<Slot>,
+    init: Vec<ContainerState>,
+    containers: Vec<ContainerState>,
     not_before: Instant,
     back_off: Duration,
     started_at: String,
@@ -43,42 +43,43 @@ pub(super) struct Worker {
 }
 
 impl Worker {
-    pub(super) fn new(shared: Arc<Shared>, entry: Arc<Entry>, object: &Value) -> Result<Self> {
+    pub(super) fn new(shared: Arc<Shared>, handle: Arc<PodHandle>, object: &Value) -> Result<Self> {
         let pod = serde_json::from_value::<Pod>(object.clone())
-            .with_context(|| format!("the kubelet of these tests cannot honour every field of Pod {}", entry.name))?;
-        let source = Source {
+            .with_context(|| format!("the kubelet of these tests cannot honour every field of Pod {}", handle.name))?;
+        let volumes = VolumeBuilder {
             client: shared.client.clone(),
-            namespace: entry.namespace.clone(),
-            node: entry.node.clone(),
+            namespace: handle.namespace.clone(),
+            node: handle.node.clone(),
             scratch: shared.scratch.clone(),
         };
-        let slots = |containers: &[super::spec::Container]| containers.iter().cloned().map(Slot::new).collect();
+        let states =
+            |containers: &[super::spec::Container]| containers.iter().cloned().map(ContainerState::new).collect();
         Ok(Self {
-            folder: shared.scratch.folder(&format!("pods/{}", entry.uid))?,
-            init: slots(&pod.spec.init_containers),
-            containers: slots(&pod.spec.containers),
+            dir: shared.scratch.dir(&format!("pods/{}", handle.uid))?,
+            init: states(&pod.spec.init_containers),
+            containers: states(&pod.spec.containers),
             not_before: Instant::now(),
-            back_off: BACK_OFF,
+            back_off: INITIAL_BACK_OFF,
             started_at: now(),
             reported: json!({"conditions": pod.status.conditions}),
             sandbox: None,
             stopped: false,
             shared,
-            entry,
+            handle,
             pod,
-            source,
+            volumes,
         })
     }
 
     /// Runs the Pod until it is deleted.
-    pub(super) fn live(mut self) -> Result<()> {
+    pub(super) fn run(mut self) -> Result<()> {
         loop {
-            if self.entry.gone.load(Ordering::Relaxed) {
+            if self.handle.gone.load(Ordering::Relaxed) {
                 return Ok(());
             }
-            if self.shared.is_down(&self.entry.node) {
+            if self.shared.is_down(&self.handle.node) {
                 self.lose_power();
-            } else if self.entry.is_deleted() {
+            } else if self.handle.is_deleted() {
                 return self.stop();
             } else {
                 self.tick()?;
@@ -90,19 +91,19 @@ impl Worker {
 
     fn tick(&mut self) -> Result<()> {
         self.reap()?;
-        if self.entry.signal_asked() {
-            for (container, _) in self.containers.iter().filter_map(|slot| slot.running.as_ref()) {
+        if self.handle.take_kill_request() {
+            for (container, _) in self.containers.iter().filter_map(|state| state.running.as_ref()) {
                 container.signal(Signal::SIGKILL);
             }
         }
-        if let Some(signal) = self.entry.pause_asked() {
+        if let Some(signal) = self.handle.take_pause_request() {
             self.signal(signal, |_| true);
         }
-        if !self.entry.held.load(Ordering::Relaxed) && Instant::now() >= self.not_before {
-            self.start_what_is_due()?;
+        if !self.handle.restart_blocked.load(Ordering::Relaxed) && Instant::now() >= self.not_before {
+            self.start_due_containers()?;
         }
         self.publish();
-        if self.shared.is_silent(&self.entry.node) {
+        if self.shared.is_unreachable(&self.handle.node) {
             // Other components may change the status meanwhile, so report it again after reconnecting.
             self.reported = Value::Null;
             return Ok(());
@@ -112,11 +113,11 @@ impl Worker {
 
     /// Simulates a power failure: kills the containers without reporting to the API server.
     fn lose_power(&mut self) {
-        for slot in self.init.iter_mut().chain(&mut self.containers) {
-            if let Some((container, _)) = slot.running.take() {
+        for state in self.init.iter_mut().chain(&mut self.containers) {
+            if let Some((container, _)) = state.running.take() {
                 drop(container);
-                slot.ended = Some((137, now()));
-                slot.restarts += 1;
+                state.terminated = Some((137, now()));
+                state.restarts += 1;
             }
         }
         self.sandbox = None;
@@ -126,44 +127,44 @@ impl Worker {
 
     /// Records terminated containers, and stops those that have failed a probe.
     fn reap(&mut self) -> Result<()> {
-        for slot in self.init.iter_mut().chain(&mut self.containers) {
-            let Some((container, prober)) = &mut slot.running else { continue };
-            if prober.findings().failed.swap(false, Ordering::Relaxed) {
-                self.shared.note(&format!("{}: a probe of {} has failed", self.entry.name, slot.spec.name));
+        for state in self.init.iter_mut().chain(&mut self.containers) {
+            let Some((container, prober)) = &mut state.running else { continue };
+            if prober.results().failed.swap(false, Ordering::Relaxed) {
+                self.shared.note(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
                 container.signal(Signal::SIGTERM);
-                let grace = slot.spec.liveness_probe.as_ref().and_then(|probe| probe.termination_grace_period_seconds);
+                let grace = state.spec.liveness_probe.as_ref().and_then(|probe| probe.termination_grace_period_seconds);
                 let grace = Duration::from_secs(grace.unwrap_or(self.pod.spec.termination_grace_period_seconds));
-                slot.kill_at.get_or_insert(Instant::now() + grace);
+                state.kill_at.get_or_insert(Instant::now() + grace);
             }
-            if slot.kill_at.is_some_and(|deadline| Instant::now() >= deadline) {
+            if state.kill_at.is_some_and(|deadline| Instant::now() >= deadline) {
                 container.signal(Signal::SIGKILL);
             }
             if let Some(peak) = container.peak_memory() {
-                self.entry.remember_memory(peak);
-                within_limit(&slot.spec, peak)?;
+                self.handle.record_peak_memory(peak);
+                check_memory_limit(&state.spec, peak)?;
             }
-            let Some(code) = container.ended()? else { continue };
-            self.shared.remember(Ended::new(&self.entry, &slot.spec.name, code));
-            self.back_off = if container.age() > FORGIVEN_AFTER { BACK_OFF } else { self.back_off };
+            let Some(code) = container.exit_code_if_exited()? else { continue };
+            self.shared.record_termination(Termination::new(&self.handle, &state.spec.name, code));
+            self.back_off = if container.age() > BACK_OFF_RESET { INITIAL_BACK_OFF } else { self.back_off };
             self.not_before = Instant::now() + self.back_off;
-            self.back_off = (self.back_off * 2).min(LONGEST_BACK_OFF);
-            slot.running = None;
-            slot.ended = Some((code, now()));
-            let log = self.sandbox.as_ref().map(|sandbox| create::termination_log(&slot.spec, sandbox));
-            slot.message = log.and_then(|log| std::fs::read_to_string(log).ok()).unwrap_or_default();
+            self.back_off = (self.back_off * 2).min(MAX_BACK_OFF);
+            state.running = None;
+            state.terminated = Some((code, now()));
+            let log = self.sandbox.as_ref().map(|sandbox| create::termination_log(&state.spec, sandbox));
+            state.message = log.and_then(|log| std::fs::read_to_string(log).ok()).unwrap_or_default();
         }
         Ok(())
     }
 
-    fn start_what_is_due(&mut self) -> Result<()> {
+    fn start_due_containers(&mut self) -> Result<()> {
         if self.sandbox.is_none() {
-            self.sandbox = Some(PodSandbox::new(&self.shared, &self.entry, &self.pod, &self.folder)?);
+            self.sandbox = Some(PodSandbox::new(&self.shared, &self.handle, &self.pod, &self.dir)?);
         }
         let policy = self.pod.spec.restart_policy;
         let init_policy = if policy == RestartPolicy::Always { RestartPolicy::OnFailure } else { policy };
         for index in 0..self.init.len() {
             if self.init[index].is_done(init_policy)
-                && self.init[index].ended.as_ref().is_some_and(|(code, _)| *code == 0)
+                && self.init[index].terminated.as_ref().is_some_and(|(code, _)| *code == 0)
             {
                 continue;
             }
@@ -178,52 +179,53 @@ impl Worker {
     }
 
     fn start(&mut self, index: usize, init: bool) -> Result<()> {
-        let folders = self.source.prepare(&self.pod, &self.folder.join("volumes"))?;
+        let dirs = self.volumes.prepare(&self.pod, &self.dir.join("volumes"))?;
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;
-        let slots = if init { &mut self.init } else { &mut self.containers };
-        let slot = &mut slots[index];
-        let folders = match folders {
-            Ok(folders) => folders,
+        let states = if init { &mut self.init } else { &mut self.containers };
+        let state = &mut states[index];
+        let dirs = match dirs {
+            Ok(dirs) => dirs,
             Err(reason) => {
-                slot.waiting = Some(("ContainerCreating", reason));
+                state.waiting = Some(("ContainerCreating", reason));
                 self.not_before = Instant::now() + Duration::from_millis(500);
                 return Ok(());
             }
         };
-        let name = format!("{}-{}", slot.spec.name, slot.restarts);
-        let root = create::root(&slot.spec, &self.pod, sandbox, &folders, &self.source, &self.shared.tools, &name);
-        let root = match root {
-            Ok(root) => root,
+        let name = format!("{}-{}", state.spec.name, state.restarts);
+        let config =
+            create::container_config(&state.spec, &self.pod, sandbox, &dirs, &self.volumes, &self.shared.tools, &name);
+        let config = match config {
+            Ok(config) => config,
             Err(reason) => {
-                slot.waiting = Some(("CreateContainerConfigError", format!("{reason:#}")));
+                state.waiting = Some(("CreateContainerConfigError", format!("{reason:#}")));
                 self.not_before = Instant::now() + Duration::from_millis(500);
                 return Ok(());
             }
         };
-        let log = log_path(&self.shared.logs, &self.entry.namespace, &self.entry.name, &slot.spec.name);
-        let container = Container::start(&sandbox.namespace(), &root, &log)?;
-        let prober = Prober::start(&slot.spec, create::probe_target(&container, sandbox))?;
-        slot.restarts += u32::from(slot.ended.is_some());
-        slot.started_at = now();
-        slot.waiting = None;
-        slot.kill_at = None;
-        if slot.spec.name != super::COORDINATOR {
-            self.entry.publish_container(folders, container.inside());
+        let log = log_path(&self.shared.logs, &self.handle.namespace, &self.handle.name, &state.spec.name);
+        let container = Container::start(&sandbox.namespace(), &config, &log)?;
+        let prober = Prober::start(&state.spec, create::probe_target(&container, sandbox))?;
+        state.restarts += u32::from(state.terminated.is_some());
+        state.started_at = now();
+        state.waiting = None;
+        state.kill_at = None;
+        if state.spec.name != super::COORDINATOR {
+            self.handle.publish_container(dirs, container.exec_handle());
         }
-        slot.running = Some((container, prober));
+        state.running = Some((container, prober));
         Ok(())
     }
 
     /// Terminates the Pod gracefully: preStop hook, SIGTERM, grace period, SIGKILL. Then deletes the object.
     fn stop(mut self) -> Result<()> {
-        let grace = Duration::from_secs(self.entry.grace().unwrap_or(self.pod.spec.termination_grace_period_seconds));
+        let grace = Duration::from_secs(self.handle.grace().unwrap_or(self.pod.spec.termination_grace_period_seconds));
         let deadline = Instant::now() + grace;
         // Containers stop independently: one without a hook does not wait for the hooks of others.
-        let has_hook = |slot: &Slot| slot.spec.lifecycle.pre_stop.is_some();
-        self.signal(Signal::SIGTERM, |slot| !has_hook(slot));
+        let has_hook = |state: &ContainerState| state.spec.lifecycle.pre_stop.is_some();
+        self.signal(Signal::SIGTERM, |state| !has_hook(state));
         self.run_pre_stop();
         self.signal(Signal::SIGTERM, has_hook);
-        while Instant::now() < deadline && self.is_running() && !self.entry.gone.load(Ordering::Relaxed) {
+        while Instant::now() < deadline && self.is_running() && !self.handle.gone.load(Ordering::Relaxed) {
             self.reap()?;
             self.stopped = true;
             self.report()?;
@@ -236,41 +238,41 @@ impl Worker {
         }
         self.stopped = true;
         self.report()?;
-        let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.entry.uid}});
-        match self.shared.client.delete(&self.entry.object(), &options) {
-            Err(error) if crate::plane::client::is_refused_with(&error, 409) => Ok(()),
-            done => done,
+        let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.handle.uid}});
+        match self.shared.client.delete(&self.handle.object(), &options) {
+            Err(error) if crate::control_plane::client::has_status(&error, 409) => Ok(()),
+            result => result,
         }
     }
 
     fn run_pre_stop(&self) {
-        for slot in &self.containers {
-            let (Some(hook), Some((container, _))) = (&slot.spec.lifecycle.pre_stop, &slot.running) else { continue };
+        for state in &self.containers {
+            let (Some(hook), Some((container, _))) = (&state.spec.lifecycle.pre_stop, &state.running) else { continue };
             // A failed hook does not prevent termination.
-            if let Err(error) = container.run_inside(&hook.exec.command) {
-                self.shared.note(&format!("{}: preStop: {error:#}", self.entry.name));
+            if let Err(error) = container.run_hook(&hook.exec.command) {
+                self.shared.note(&format!("{}: preStop: {error:#}", self.handle.name));
             }
         }
     }
 
-    fn signal(&self, signal: Signal, is_meant: impl Fn(&Slot) -> bool) {
-        let meant = self.init.iter().chain(&self.containers).filter(|slot| is_meant(slot));
-        let running = meant.filter_map(|slot| slot.running.as_ref());
+    fn signal(&self, signal: Signal, is_target: impl Fn(&ContainerState) -> bool) {
+        let targets = self.init.iter().chain(&self.containers).filter(|state| is_target(state));
+        let running = targets.filter_map(|state| state.running.as_ref());
         running.for_each(|(container, _)| container.signal(signal));
     }
 
     fn is_running(&self) -> bool {
-        self.init.iter().chain(&self.containers).any(|slot| slot.running.is_some())
+        self.init.iter().chain(&self.containers).any(|state| state.running.is_some())
     }
 
     fn publish(&self) {
-        self.entry.publish(self.sandbox.as_ref().map(PodSandbox::address), &self.containers);
+        self.handle.publish(self.sandbox.as_ref().map(PodSandbox::address), &self.containers);
     }
 
     fn report(&mut self) -> Result<()> {
         let now = now();
-        let node_address = self.shared.node_address(&self.entry.node)?;
-        let report = Report {
+        let node_address = self.shared.node_address(&self.handle.node)?;
+        let report = StatusInputs {
             policy: self.pod.spec.restart_policy,
             pod_address: self.sandbox.as_ref().map(|sandbox| sandbox.address().to_string()),
             node_address: &node_address,
@@ -284,13 +286,13 @@ impl Worker {
         let status = report.status();
         // After a late node lease, the node controller marks Pods unready. They stay out of Services until reported
         // again.
-        let is_slandered = self.entry.is_called_unready() && !is_unready(&status);
-        if status != self.reported || is_slandered {
-            match self.shared.report_status(&self.entry, &status) {
+        let is_wrongly_unready = self.handle.is_marked_unready() && !is_unready(&status);
+        if status != self.reported || is_wrongly_unready {
+            match self.shared.report_status(&self.handle, &status) {
                 // Retry later if the API server is unavailable, as a real kubelet does.
-                Err(error) if is_unanswered(&error) => {}
-                done => {
-                    done?;
+                Err(error) if is_unavailable(&error) => {}
+                result => {
+                    result?;
                     self.reported = status;
                 }
             }
@@ -299,8 +301,8 @@ impl Worker {
     }
 }
 
-/// Fails if a container has exceeded its memory limit. On a real node it would be OOMKilled.
-fn within_limit(container: &super::spec::Container, peak: u64) -> Result<()> {
+/// Fails if a container has exceeded its memory limit. On a real node it would be `OOMKilled`.
+fn check_memory_limit(container: &super::spec::Container, peak: u64) -> Result<()> {
     let Some(limit) = container.resources.limits.get("memory") else { return Ok(()) };
     ensure!(peak * 1024 <= bytes(limit)?, "{} has used {peak} KiB of memory, its limit is {limit}", container.name);
     Ok(())

@@ -17,7 +17,7 @@ pub struct ServicePort {
     pub port: u16,
     pub node_port: Option<u16>,
     /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
-    pub stays_on_node: bool,
+    pub is_local_policy: bool,
     /// The ingress addresses of the load balancer.
     pub balancers: Vec<Ipv4Addr>,
     pub source_ranges: Vec<String>,
@@ -39,7 +39,7 @@ pub struct Endpoint {
 enum State {
     Ready,
     /// Terminating, but still serving.
-    Leaving,
+    Terminating,
     Unusable,
 }
 
@@ -49,7 +49,7 @@ impl From<Conditions> for State {
         let Conditions { ready, serving, terminating } = conditions;
         match (ready.unwrap_or(true), serving.unwrap_or(true), terminating.unwrap_or(false)) {
             (true, ..) => Self::Ready,
-            (false, true, true) => Self::Leaving,
+            (false, true, true) => Self::Terminating,
             _ => Self::Unusable,
         }
     }
@@ -57,12 +57,12 @@ impl From<Conditions> for State {
 
 impl ServicePort {
     /// Returns the usable endpoints on all nodes.
-    pub fn everywhere(&self) -> Vec<&Endpoint> {
+    pub fn cluster_endpoints(&self) -> Vec<&Endpoint> {
         usable(&self.endpoints.iter().collect::<Vec<_>>())
     }
 
     /// Returns the usable endpoints on one node.
-    pub fn on_node(&self, node: &str) -> Vec<&Endpoint> {
+    pub fn node_endpoints(&self, node: &str) -> Vec<&Endpoint> {
         let is_here = |endpoint: &&Endpoint| endpoint.node.as_deref() == Some(node);
         usable(&self.endpoints.iter().filter(is_here).collect::<Vec<_>>())
     }
@@ -72,21 +72,21 @@ impl ServicePort {
 fn usable<'a>(endpoints: &[&'a Endpoint]) -> Vec<&'a Endpoint> {
     let in_state = |state| endpoints.iter().copied().filter(|endpoint| endpoint.state == state).collect::<Vec<_>>();
     let ready = in_state(State::Ready);
-    if ready.is_empty() { in_state(State::Leaving) } else { ready }
+    if ready.is_empty() { in_state(State::Terminating) } else { ready }
 }
 
-/// Joins Services with their EndpointSlices.
+/// Joins Services with their `EndpointSlices`.
 pub fn ports(services: &[Value], slices: &[Value]) -> Result<Vec<ServicePort>> {
-    let mut of_service: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
+    let mut by_service: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
     for slice in slices {
         if let Some(service) = Slice::service(slice) {
-            of_service.entry(service).or_default().push(slice);
+            by_service.entry(service).or_default().push(slice);
         }
     }
     let mut ports = Vec::new();
     for object in services {
         let Some(service) = Service::read(object)? else { continue };
-        let slices = of_service.remove(&service.key).unwrap_or_default();
+        let slices = by_service.remove(&service.key).unwrap_or_default();
         let slices: Vec<Slice> = slices.into_iter().map(Slice::read).collect::<Result<_>>()?;
         ports.extend(ports_of(service, &slices));
     }
@@ -95,7 +95,7 @@ pub fn ports(services: &[Value], slices: &[Value]) -> Result<Vec<ServicePort>> {
 }
 
 fn ports_of(service: Service, slices: &[Slice]) -> impl Iterator<Item = ServicePort> {
-    let Service { key, address, stays_on_node, affinity, ports, balancers, source_ranges } = service;
+    let Service { key, address, is_local_policy, affinity, ports, balancers, source_ranges } = service;
     ports.into_iter().map(move |port| {
         let endpoints = slices.iter().flat_map(|slice| slice.endpoints(&port.name));
         let endpoints = endpoints.map(|(endpoint, address, port)| Endpoint {
@@ -110,7 +110,7 @@ fn ports_of(service: Service, slices: &[Slice]) -> impl Iterator<Item = ServiceP
             address,
             port: port.port,
             node_port: port.node_port,
-            stays_on_node,
+            is_local_policy,
             balancers: balancers.clone(),
             source_ranges: source_ranges.clone(),
             affinity,
@@ -129,7 +129,7 @@ mod tests {
         (r#"{"ready": true, "serving": true, "terminating": false}"#, State::Ready),
         // A terminating, unready Pod behind a Service with `publishNotReadyAddresses`.
         (r#"{"ready": true, "serving": false, "terminating": true}"#, State::Ready),
-        (r#"{"ready": false, "serving": true, "terminating": true}"#, State::Leaving),
+        (r#"{"ready": false, "serving": true, "terminating": true}"#, State::Terminating),
         (r#"{"ready": false, "serving": false, "terminating": true}"#, State::Unusable),
         (r#"{"ready": false, "serving": false, "terminating": false}"#, State::Unusable),
         ("{}", State::Ready),
@@ -143,7 +143,7 @@ mod tests {
         }
     }
 
-    /// Returns an EndpointSlice of Service `mq/a` with port `p` at 80. Each endpoint is (address, node, conditions).
+    /// Returns an `EndpointSlice` of Service `mq/a` with port `p` at 80. Each endpoint is (address, node, conditions).
     fn slice(endpoints: &[(&str, &str, &str)]) -> Value {
         let endpoint = |(address, node, conditions): &(&str, &str, &str)| {
             let conditions: Value = serde_json::from_str(conditions).unwrap();
@@ -173,34 +173,34 @@ mod tests {
     }
 
     const READY: &str = CONDITIONS[0].0;
-    const LEAVING: &str = CONDITIONS[2].0;
+    const TERMINATING: &str = CONDITIONS[2].0;
     const UNUSABLE: &str = CONDITIONS[3].0;
 
     #[test]
     fn all_slices_count_and_only_the_named_port() {
         let slices = [slice(&[("10.244.1.1", "n1", READY)]), slice(&[("10.244.1.2", "n2", READY)])];
-        assert_eq!(addresses(&port(&slices).everywhere()), ["10.244.1.1:80", "10.244.1.2:80"]);
+        assert_eq!(addresses(&port(&slices).cluster_endpoints()), ["10.244.1.1:80", "10.244.1.2:80"]);
     }
 
     #[test]
-    fn endpoints_that_leave_are_used_where_none_is_ready() {
+    fn terminating_endpoints_are_used_if_none_is_ready() {
         let mixed =
-            slice(&[("10.244.1.1", "n1", READY), ("10.244.1.2", "n2", LEAVING), ("10.244.1.3", "n3", UNUSABLE)]);
+            slice(&[("10.244.1.1", "n1", READY), ("10.244.1.2", "n2", TERMINATING), ("10.244.1.3", "n3", UNUSABLE)]);
         let port = port(&[mixed]);
-        assert_eq!(addresses(&port.everywhere()), ["10.244.1.1:80"]);
-        assert_eq!(addresses(&port.on_node("n2")), ["10.244.1.2:80"], "nothing else is ready on that node");
-        assert_eq!(addresses(&port.on_node("n3")), [""; 0]);
+        assert_eq!(addresses(&port.cluster_endpoints()), ["10.244.1.1:80"]);
+        assert_eq!(addresses(&port.node_endpoints("n2")), ["10.244.1.2:80"], "nothing else is ready on that node");
+        assert_eq!(addresses(&port.node_endpoints("n3")), [""; 0]);
     }
 
     #[test]
     fn a_service_without_slices_has_no_endpoints() {
         let mut foreign = slice(&[("10.244.1.1", "n1", READY)]);
         foreign["metadata"]["labels"]["kubernetes.io/service-name"] = json!("b");
-        assert_eq!(addresses(&port(&[foreign]).everywhere()), [""; 0]);
+        assert_eq!(addresses(&port(&[foreign]).cluster_endpoints()), [""; 0]);
     }
 
     #[test]
-    fn what_is_not_supported_is_named() {
+    fn errors_name_the_unsupported_field() {
         let cases = [
             (json!({"type": "ExternalName"}), "Service mq/a: spec.type `ExternalName`"),
             (json!({"externalIPs": ["192.168.1.5"]}), "Service mq/a: a field is not what is expected"),
@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn headless_services_and_the_name_server_are_no_matter_of_the_proxy() {
+    fn headless_and_dns_services_are_skipped() {
         for address in ["None", "10.96.0.10"] {
             let ports = json!([{"port": 53, "protocol": "UDP"}]);
             let spec = json!({"type": "ClusterIP", "clusterIP": address, "ports": ports});

@@ -13,13 +13,13 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::{Network, objects};
-use crate::plane::client::Client;
+use crate::control_plane::client::Client;
 
 /// The last octet of the first address. The nodes and the external client have lower ones.
-const FIRST: u8 = 200;
+const FIRST_OCTET: u8 = 200;
 
 /// The size of the address pool.
-const COUNT: u8 = 50;
+const POOL_SIZE: u8 = 50;
 
 /// The thread that assigns addresses. Dropping this stops it.
 #[derive(Debug)]
@@ -28,17 +28,17 @@ pub struct Balancers(Arc<AtomicBool>);
 impl Balancers {
     /// Starts assigning an address to every `LoadBalancer` Service that has none.
     pub fn start(client: &Client, network: &Arc<Network>) -> Self {
-        let ended = Arc::new(AtomicBool::default());
-        let (client, network, flag) = (client.clone(), Arc::clone(network), Arc::clone(&ended));
+        let shutdown = Arc::new(AtomicBool::default());
+        let (client, network, flag) = (client.clone(), Arc::clone(network), Arc::clone(&shutdown));
         thread::spawn(move || {
-            let mut given = BTreeMap::new();
+            let mut assigned = BTreeMap::new();
             while !flag.load(Ordering::Relaxed) {
                 // A failed assignment is retried in the next iteration.
-                let _ = give_all(&client, &network, &mut given);
+                let _ = assign_all(&client, &network, &mut assigned);
                 thread::sleep(Duration::from_millis(500));
             }
         });
-        Self(ended)
+        Self(shutdown)
     }
 }
 
@@ -48,22 +48,22 @@ impl Drop for Balancers {
     }
 }
 
-fn give_all(client: &Client, network: &Network, given: &mut BTreeMap<Ipv4Addr, String>) -> Result<()> {
+fn assign_all(client: &Client, network: &Network, assigned: &mut BTreeMap<Ipv4Addr, String>) -> Result<()> {
     let services = client.list("v1", "Service", None)?;
-    let is_waiting = |service: &&Value| {
+    let is_pending = |service: &&Value| {
         service["spec"]["type"] == "LoadBalancer" && service["status"]["loadBalancer"]["ingress"].is_null()
     };
-    let waiting: Vec<&Value> = services.iter().filter(is_waiting).collect();
-    let left: Vec<String> = services.iter().map(objects::key).collect();
-    given.retain(|_, owner| left.contains(owner));
-    for service in waiting {
-        let wanted = service["spec"]["loadBalancerIP"].as_str().and_then(|address| address.parse().ok());
+    let pending: Vec<&Value> = services.iter().filter(is_pending).collect();
+    let existing: Vec<String> = services.iter().map(objects::key).collect();
+    assigned.retain(|_, owner| existing.contains(owner));
+    for service in pending {
+        let requested = service["spec"]["loadBalancerIP"].as_str().and_then(|address| address.parse().ok());
         let name = service["metadata"]["name"].as_str().unwrap_or_default();
-        let address: Ipv4Addr = wanted
-            .or_else(|| addresses(name).find(|address| !given.contains_key(address)))
+        let address: Ipv4Addr = requested
+            .or_else(|| addresses(name).find(|address| !assigned.contains_key(address)))
             .context("all addresses of load balancers are taken")?;
         network.add_balancer(address)?;
-        given.insert(address, objects::key(service));
+        assigned.insert(address, objects::key(service));
         let status = json!({"status": {"loadBalancer": {"ingress": [{"ip": address}]}}});
         let target = json!({"apiVersion": "v1", "kind": "Service", "metadata": service["metadata"]});
         client.patch(&target, "/status", &status)?;
@@ -73,6 +73,10 @@ fn give_all(client: &Client, network: &Network, given: &mut BTreeMap<Ipv4Addr, S
 
 /// Returns the pool in an order that depends only on the Service name, so that examples can hard-code addresses.
 fn addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
-    let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(COUNT));
-    (FIRST..FIRST + COUNT).cycle().skip(start as usize).take(COUNT.into()).map(|last| Ipv4Addr::new(192, 168, 1, last))
+    let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
+    (FIRST_OCTET..FIRST_OCTET + POOL_SIZE)
+        .cycle()
+        .skip(start as usize)
+        .take(POOL_SIZE.into())
+        .map(|last| Ipv4Addr::new(192, 168, 1, last))
 }

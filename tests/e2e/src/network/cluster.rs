@@ -15,7 +15,7 @@ pub struct Network {
     pool: Pool,
     nodes: BTreeMap<String, Ipv4Addr>,
     /// For each node, the network namespace that its `hostNetwork` Pods share.
-    on_nodes: Mutex<BTreeMap<String, Arc<Host>>>,
+    host_networks: Mutex<BTreeMap<String, Arc<Host>>>,
 }
 
 impl Network {
@@ -25,22 +25,22 @@ impl Network {
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;
         let fabric = Fabric::new()?;
         nodes.values().try_for_each(|address| fabric.add_node_address(*address))?;
-        Ok(Self { fabric, pool: Pool::new(), nodes, on_nodes: Mutex::default() })
+        Ok(Self { fabric, pool: Pool::new(), nodes, host_networks: Mutex::default() })
     }
 
     /// Attaches a Pod with a new address. `name` must not have been used before.
     pub fn add_pod(&self, name: &str) -> Result<Host> {
-        self.fabric.add_host(name, self.pool.take()?)
+        self.fabric.add_host(name, self.pool.allocate()?)
     }
 
     /// Returns the network namespace of a node's `hostNetwork` Pods.
-    pub fn of_node(&self, node: &str) -> Result<Arc<Host>> {
-        let mut hosts = self.on_nodes.lock().unwrap_or_else(PoisonError::into_inner);
+    pub fn host_network(&self, node: &str) -> Result<Arc<Host>> {
+        let mut hosts = self.host_networks.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(host) = hosts.get(node) {
             return Ok(Arc::clone(host));
         }
         let host = Arc::new(self.add_pod(&format!("on-{node}"))?);
-        Fabric::put_behind(self.node(node)?, host.address())?;
+        Fabric::forward_node_to(self.node(node)?, host.address())?;
         hosts.insert(node.to_owned(), Arc::clone(&host));
         Ok(host)
     }

@@ -20,25 +20,25 @@ pub struct Additions {
     /// Names with their addresses, for the `hosts` plugin.
     pub hosts: Vec<(String, Ipv4Addr)>,
     /// Lines for the cluster's server block.
-    pub inside: String,
+    pub server_lines: String,
     /// Additional server blocks.
-    pub beside: String,
+    pub extra_blocks: String,
 }
 
 /// A running CoreDNS.
 #[derive(Debug)]
-pub struct NameServer {
+pub struct ClusterDns {
     daemon: Daemon,
     corefile: PathBuf,
     kubeconfig: PathBuf,
     log: PathBuf,
 }
 
-impl NameServer {
+impl ClusterDns {
     /// Starts CoreDNS for the API server of a kubeconfig, and waits until it responds.
-    pub fn start(kubernetes: &Path, folder: &Path, kubeconfig: &Path, additions: &Additions) -> Result<Self> {
+    pub fn start(kubernetes: &Path, dir: &Path, kubeconfig: &Path, additions: &Additions) -> Result<Self> {
         ip(None, &[format!("addr replace {DNS}/32 dev lo")])?;
-        let (corefile_path, log) = (folder.join("Corefile"), folder.join("coredns.log"));
+        let (corefile_path, log) = (dir.join("Corefile"), dir.join("coredns.log"));
         write(&corefile_path, &corefile(kubeconfig, additions))?;
         let mut command = Command::new(kubernetes.join("coredns"));
         let daemon = Daemon::start("coredns", command.arg("-conf").arg(&corefile_path), &log)?;
@@ -46,8 +46,8 @@ impl NameServer {
         wait_for("answer of CoreDNS", Duration::from_secs(30), || {
             server.daemon.check()?;
             // This Service always exists, so a record shows that CoreDNS has synced.
-            let answer = ask(&format!("kubernetes.default.svc.{DOMAIN}"), "A").unwrap_or_default();
-            Ok((!answer.is_empty()).then_some(()))
+            let records = query(&format!("kubernetes.default.svc.{DOMAIN}"), "A").unwrap_or_default();
+            Ok((!records.is_empty()).then_some(()))
         })?;
         Ok(server)
     }
@@ -65,11 +65,11 @@ impl NameServer {
     /// Replaces the Corefile and waits for the reload. Fails with CoreDNS's error if the reload fails.
     pub fn replace(&mut self, corefile: &str) -> Result<()> {
         let before = self.log_lines("Reloading complete");
-        let refused = self.log_lines("Corefile changed but reload failed");
+        let failed_reloads = self.log_lines("Corefile changed but reload failed");
         write(&self.corefile, corefile)?;
         wait_for("reload of CoreDNS", Duration::from_secs(15), || {
             self.daemon.check()?;
-            if self.log_lines("Corefile changed but reload failed") > refused {
+            if self.log_lines("Corefile changed but reload failed") > failed_reloads {
                 bail!("CoreDNS refuses the Corefile:\n{}", process::tail(&self.log, 3));
             }
             Ok((self.log_lines("Reloading complete") > before).then_some(()))
@@ -81,17 +81,17 @@ impl NameServer {
         self.daemon.check()
     }
 
-    fn log_lines(&self, part: &str) -> usize {
-        process::tail(&self.log, usize::MAX).lines().filter(|line| line.contains(part)).count()
+    fn log_lines(&self, text: &str) -> usize {
+        process::tail(&self.log, usize::MAX).lines().filter(|line| line.contains(text)).count()
     }
 }
 
 /// Queries the cluster DNS from the fabric. The result may be empty.
-pub fn ask(name: &str, kind: &str) -> Result<Vec<String>> {
+pub fn query(name: &str, kind: &str) -> Result<Vec<String>> {
     let mut dig = Command::new("dig");
     dig.arg(format!("@{DNS}")).args(["+short", "+time=1", "+tries=1", "-t", kind, name]);
-    let answer = process::output(&mut dig).context("dig of bind9-dnsutils")?;
-    Ok(String::from_utf8_lossy(&answer).lines().map(str::to_owned).collect())
+    let records = process::output(&mut dig).context("dig of bind9-dnsutils")?;
+    Ok(String::from_utf8_lossy(&records).lines().map(str::to_owned).collect())
 }
 
 /// Returns the resolv.conf that the kubelet writes for a Pod.
@@ -111,7 +111,7 @@ fn write(path: &Path, corefile: &str) -> Result<()> {
 /// It differs in three ways: it binds one address, TTL and cache are 5 s instead of 30 s, and every external name is
 /// NXDOMAIN.
 fn corefile(kubeconfig: &Path, additions: &Additions) -> String {
-    let Additions { hosts, inside, beside } = additions;
+    let Additions { hosts, server_lines, extra_blocks } = additions;
     let lines: Vec<String> = hosts.iter().map(|(name, address)| format!("        {address} {name}\n")).collect();
     let hosts = match lines.concat() {
         none if none.is_empty() => none,
@@ -128,7 +128,7 @@ fn corefile(kubeconfig: &Path, additions: &Additions) -> String {
         fallthrough in-addr.arpa ip6.arpa
         ttl 5
     }}
-{hosts}{inside}
+{hosts}{server_lines}
     forward . 127.0.0.1:5353
     cache 5
     reload 2s 1s
@@ -140,7 +140,7 @@ fn corefile(kubeconfig: &Path, additions: &Additions) -> String {
         rcode NXDOMAIN
     }}
 }}
-{beside}
+{extra_blocks}
 ",
         kubeconfig.display()
     )
@@ -151,11 +151,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn additions_have_their_places() {
+    fn additions_go_into_the_right_blocks() {
         let additions = Additions {
             hosts: vec![("broker-0".into(), Ipv4Addr::new(192, 168, 1, 176))],
-            inside: "    rewrite name exact a b\n".into(),
-            beside: "example.com:53 {\n}".into(),
+            server_lines: "    rewrite name exact a b\n".into(),
+            extra_blocks: "example.com:53 {\n}".into(),
         };
         let text = corefile(Path::new("kubeconfig"), &additions);
         let (cluster, rest) = text.split_once("\n}\n").unwrap();

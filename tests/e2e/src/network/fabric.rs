@@ -6,15 +6,15 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use anyhow::Result;
 
 use super::host::Host;
-use super::kernel::{ip, nft, parameter};
+use super::kernel::{ip, nft, set_sysctl};
 use super::{GATEWAY, LAN_RANGE, OUTSIDE, POD_RANGE};
-use crate::plane::SERVICE_RANGE;
+use crate::control_plane::SERVICE_RANGE;
 
 /// The fabric's end of the veth pair to the external client. It holds the node addresses.
 const LAN: &str = "lan";
 
 /// The sysctls of the fabric.
-const PARAMETERS: [(&str, &str); 8] = [
+const SYSCTLS: [(&str, &str); 8] = [
     ("net.ipv4.ip_forward", "1"),
     // Hairpin traffic leaves by the interface on which it arrived, and must not cause ICMP redirects.
     ("net.ipv4.conf.all.send_redirects", "0"),
@@ -38,8 +38,8 @@ pub struct Fabric {
 impl Fabric {
     /// Configures the current network namespace, which must be private to the run.
     pub fn new() -> Result<Self> {
-        for (name, value) in PARAMETERS {
-            parameter(name, value)?;
+        for (name, value) in SYSCTLS {
+            set_sysctl(name, value)?;
         }
         let outside = Host::outside(LAN.to_owned())?;
         ip(
@@ -89,7 +89,7 @@ impl Fabric {
     /// Forwards traffic for a node's address to `host`, unless a Service rule matches it.
     ///
     /// Simulated nodes are part of the fabric, so their `hostNetwork` Pods need a separate network namespace.
-    pub fn put_behind(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
+    pub fn forward_node_to(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
         nft(&format!(
             "add element ip fabric behind {{ {node} : {host} }}\nadd element ip fabric before {{ {host} : {node} }}"
         ))
@@ -108,7 +108,7 @@ impl Fabric {
 fn rules() -> String {
     let unknown =
         |field: &str| format!("ip {field} {LAN_RANGE} ip {field} != @nodes ip {field} != {OUTSIDE} counter drop");
-    let (to_nobody, from_nobody) = (unknown("daddr"), unknown("saddr"));
+    let (unknown_destination, unknown_source) = (unknown("daddr"), unknown("saddr"));
     format!(
         r#"table ip fabric {{
     set nodes {{ type ipv4_addr; }}
@@ -134,7 +134,7 @@ fn rules() -> String {
         iifname @cut counter drop
         ip saddr . ip daddr @apart counter drop
         iifname "{LAN}" ip daddr != @nodes counter drop
-        {to_nobody}
+        {unknown_destination}
     }}
     chain passing {{
         type filter hook forward priority filter; policy drop;
@@ -149,7 +149,7 @@ fn rules() -> String {
         type filter hook postrouting priority 300; policy accept;
         oifname @cut counter drop
         oifname "{LAN}" ip saddr != @nodes counter drop
-        {from_nobody}
+        {unknown_source}
     }}
 }}"#
     )

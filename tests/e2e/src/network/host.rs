@@ -23,7 +23,7 @@ pub struct Host {
 impl Host {
     /// Attaches a Pod. Its only neighbour is the fabric, which routes all of its traffic.
     pub(super) fn pod(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
-        let host = Self::plug(name, address, link)?;
+        let host = Self::create(name, address, link)?;
         let link = &host.link;
         ip(
             None,
@@ -47,14 +47,14 @@ impl Host {
 
     /// Attaches the external client. It is on the node network and has no other route.
     pub(super) fn outside(link: String) -> Result<Self> {
-        let host = Self::plug("outside", OUTSIDE, link)?;
+        let host = Self::create("outside", OUTSIDE, link)?;
         ip(None, &[format!("link set {0} up", host.link), format!("route add {OUTSIDE}/32 dev {}", host.link)])?;
         ip(Some("outside"), &[format!("addr add {OUTSIDE}/24 dev eth0"), "link set eth0 up".into()])?;
         Ok(host)
     }
 
     /// Creates the network namespace and the veth pair.
-    fn plug(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
+    fn create(name: &str, address: Ipv4Addr, link: String) -> Result<Self> {
         ip(None, &[format!("netns add {name}")])?;
         let host = Self { name: name.to_owned(), address, link };
         ip(None, &[format!("link add {} type veth peer name eth0 netns {name}", host.link)])?;
@@ -84,7 +84,7 @@ impl Host {
     }
 
     /// Runs a closure in this network namespace. Sockets that it opens stay in the namespace after it returns.
-    pub fn inside<T: Send>(&self, work: impl FnOnce() -> T + Send) -> Result<T> {
+    pub fn in_namespace<T: Send>(&self, work: impl FnOnce() -> T + Send) -> Result<T> {
         // `setns` affects one thread, so a new thread leaves the caller's namespace unchanged.
         let enter = || -> Result<T> {
             let path = self.namespace();
@@ -98,29 +98,29 @@ impl Host {
     /// Silently drops all packets to and from this host.
     ///
     /// Setting the link down would instead make connection attempts fail immediately.
-    pub fn cut(&self) -> Result<()> {
+    pub fn disconnect(&self) -> Result<()> {
         nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.link))
     }
 
     /// Undoes [`Self::disconnect`]. It has no effect on a connected host.
-    pub fn mend(&self) -> Result<()> {
+    pub fn reconnect(&self) -> Result<()> {
         let Self { link, .. } = self;
         nft(&format!("add element ip fabric cut {{ \"{link}\" }}\ndelete element ip fabric cut {{ \"{link}\" }}"))
     }
 
     /// Silently drops all packets between this host and `others`. Other traffic is unaffected.
-    pub fn part(&self, others: &[Arc<Self>]) -> Result<()> {
-        self.tell_apart("add", others)
+    pub fn partition_from(&self, others: &[Arc<Self>]) -> Result<()> {
+        self.update_partition("add", others)
     }
 
     /// Undoes [`Self::partition_from`].
     pub fn rejoin(&self, others: &[Arc<Self>]) -> Result<()> {
-        self.tell_apart("delete", others)
+        self.update_partition("delete", others)
     }
 
-    fn tell_apart(&self, verb: &str, others: &[Arc<Self>]) -> Result<()> {
-        let own = self.address;
-        let pairs = others.iter().map(|other| format!("{own} . {0}, {0} . {own}", other.address));
+    fn update_partition(&self, verb: &str, others: &[Arc<Self>]) -> Result<()> {
+        let address = self.address;
+        let pairs = others.iter().map(|other| format!("{address} . {0}, {0} . {address}", other.address));
         nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
     }
 

@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use anyhow::{Context, Result, bail};
 
 /// Serializes `nft` calls: `nft` fails if the ruleset changes between its read and its write.
-static RULES: Mutex<()> = Mutex::new(());
+static NFT_LOCK: Mutex<()> = Mutex::new(());
 
 /// Runs `ip` commands as one batch, in the named network namespace or in the fabric. Stops at the first failure.
 pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
@@ -15,22 +15,22 @@ pub fn ip(namespace: Option<&str>, lines: &[String]) -> Result<()> {
     if let Some(namespace) = namespace {
         command.args(["-n", namespace]);
     }
-    feed(command.args(["-batch", "-"]), &lines.join("\n"))
+    run_with_stdin(command.args(["-batch", "-"]), &lines.join("\n"))
 }
 
 /// Applies an `nft` script as one atomic transaction.
 pub fn nft(ruleset: &str) -> Result<()> {
-    let _one_at_a_time = RULES.lock();
-    feed(Command::new("nft").args(["-f", "-"]), ruleset)
+    let _guard = NFT_LOCK.lock();
+    run_with_stdin(Command::new("nft").args(["-f", "-"]), ruleset)
 }
 
 /// Sets a sysctl in this process's namespace.
-pub fn parameter(name: &str, value: &str) -> Result<()> {
+pub fn set_sysctl(name: &str, value: &str) -> Result<()> {
     let path = format!("/proc/sys/{}", name.replace('.', "/"));
     std::fs::write(&path, value).with_context(|| format!("cannot set {name}: is this root in an own namespace?"))
 }
 
-fn feed(command: &mut Command, text: &str) -> Result<()> {
+fn run_with_stdin(command: &mut Command, text: &str) -> Result<()> {
     let name = command.get_program().to_string_lossy().into_owned();
     let child = command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn();
     let mut child = child.with_context(|| format!("cannot start {name}: install iproute2 and nftables"))?;

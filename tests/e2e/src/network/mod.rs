@@ -24,7 +24,7 @@ pub use cluster::Network;
 pub use fabric::Fabric;
 pub use host::Host;
 pub use pool::Pool;
-pub use proxy::{Following, ServiceProxy};
+pub use proxy::{ProxyHandle, ServiceProxy};
 
 use std::net::Ipv4Addr;
 

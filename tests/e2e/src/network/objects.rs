@@ -1,4 +1,4 @@
-//! The fields of Services, EndpointSlices and Nodes that kube-proxy reads.
+//! The fields of Services, `EndpointSlices` and Nodes that kube-proxy reads.
 //!
 //! **Invariant:** an unsupported field that would affect routing is an error.
 
@@ -22,7 +22,7 @@ pub struct Service {
     pub key: String,
     pub address: Ipv4Addr,
     /// `externalTrafficPolicy: Local`: node port connections use only endpoints on the receiving node.
-    pub stays_on_node: bool,
+    pub is_local_policy: bool,
     /// The session affinity timeout in seconds.
     pub affinity: Option<u32>,
     pub ports: Vec<PortSpec>,
@@ -73,7 +73,7 @@ struct ServiceSpec {
     _load_balancer_ip: Option<IgnoredAny>,
     #[serde(rename = "allocateLoadBalancerNodePorts")]
     _allocate_load_balancer_node_ports: Option<IgnoredAny>,
-    /// The EndpointSlice controller already reflects this field in the endpoint conditions.
+    /// The `EndpointSlice` controller already reflects this field in the endpoint conditions.
     #[serde(rename = "publishNotReadyAddresses")]
     _publish_not_ready_addresses: Option<IgnoredAny>,
 }
@@ -83,35 +83,35 @@ impl Service {
     pub fn read(object: &Value) -> Result<Option<Self>> {
         let key = key(object);
         let balancers = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
-        let balancers = balancers.filter_map(|one| one["ip"].as_str()?.parse().ok()).collect();
+        let balancers = balancers.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
         let checked = || Self::read_spec(&key, read(&object["spec"])?, balancers);
         checked().with_context(|| format!("the network of e2e: Service {key}"))
     }
 
     fn read_spec(key: &str, spec: ServiceSpec, balancers: Vec<Ipv4Addr>) -> Result<Option<Self>> {
-        only("spec.type", Some(&spec.r#type), &["ClusterIP", "NodePort", "LoadBalancer"])?;
-        only("spec.internalTrafficPolicy", spec.internal_traffic_policy.as_ref(), &["Cluster"])?;
-        only("spec.externalTrafficPolicy", spec.external_traffic_policy.as_ref(), &["Cluster", "Local"])?;
-        only("spec.sessionAffinity", spec.session_affinity.as_ref(), &["None", "ClientIP"])?;
+        ensure_supported("spec.type", Some(&spec.r#type), &["ClusterIP", "NodePort", "LoadBalancer"])?;
+        ensure_supported("spec.internalTrafficPolicy", spec.internal_traffic_policy.as_ref(), &["Cluster"])?;
+        ensure_supported("spec.externalTrafficPolicy", spec.external_traffic_policy.as_ref(), &["Cluster", "Local"])?;
+        ensure_supported("spec.sessionAffinity", spec.session_affinity.as_ref(), &["None", "ClientIP"])?;
         if spec.cluster_ip == "None" {
             return Ok(None);
         }
         for family in spec.ip_families.iter().flatten() {
-            only("spec.ipFamilies", Some(family), &["IPv4"])?;
+            ensure_supported("spec.ipFamilies", Some(family), &["IPv4"])?;
         }
         let address = spec.cluster_ip.parse().context("spec.clusterIP is no IPv4 address")?;
         if address == super::DNS {
             return Ok(None);
         }
         for port in &spec.ports {
-            only("spec.ports[].protocol", Some(&port.protocol), &["TCP"])?;
+            ensure_supported("spec.ports[].protocol", Some(&port.protocol), &["TCP"])?;
         }
         let timeout = spec.session_affinity_config.as_ref().map(|config| &config["clientIP"]["timeoutSeconds"]);
         let timeout = timeout.and_then(Value::as_u64).map_or(Ok(10_800), u32::try_from)?;
         Ok(Some(Self {
             key: key.to_owned(),
             address,
-            stays_on_node: spec.external_traffic_policy.as_deref() == Some("Local"),
+            is_local_policy: spec.external_traffic_policy.as_deref() == Some("Local"),
             affinity: (spec.session_affinity.as_deref() == Some("ClientIP")).then_some(timeout),
             ports: spec.ports,
             balancers,
@@ -120,7 +120,7 @@ impl Service {
     }
 }
 
-/// An EndpointSlice.
+/// An `EndpointSlice`.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Slice {
@@ -170,13 +170,13 @@ impl Slice {
         Some(format!("{namespace}/{name}"))
     }
 
-    /// Parses an EndpointSlice.
+    /// Parses an `EndpointSlice`.
     pub fn read(object: &Value) -> Result<Self> {
         let checked = || {
             let slice: Self = read(object)?;
-            only("addressType", Some(&slice.address_type), &["IPv4"])?;
+            ensure_supported("addressType", Some(&slice.address_type), &["IPv4"])?;
             for port in slice.ports.iter().flatten() {
-                only("ports[].protocol", Some(&port.protocol), &["TCP"])?;
+                ensure_supported("ports[].protocol", Some(&port.protocol), &["TCP"])?;
             }
             for endpoint in slice.endpoints.iter().flatten() {
                 ensure!(endpoint.addresses.len() == 1, "endpoints[].addresses has not exactly one address");
@@ -223,10 +223,10 @@ fn read<T: DeserializeOwned>(object: &Value) -> Result<T> {
 }
 
 /// Fails if a field has an unsupported value.
-fn only(field: &str, value: Option<&String>, known: &[&str]) -> Result<()> {
+fn ensure_supported(field: &str, value: Option<&String>, supported: &[&str]) -> Result<()> {
     match value {
-        Some(value) if !known.contains(&value.as_str()) => {
-            bail!("{field} `{value}` is not supported; what is: {}", known.join(", "))
+        Some(value) if !supported.contains(&value.as_str()) => {
+            bail!("{field} `{value}` is not supported; what is: {}", supported.join(", "))
         }
         _ => Ok(()),
     }

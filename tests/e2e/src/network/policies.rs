@@ -11,26 +11,26 @@ use serde_json::Value;
 use super::{GATEWAY, POD_RANGE, objects};
 
 /// Returns the rule that exempts kubelet probes. Masqueraded connections have the same source, but carry a mark.
-fn of_kubelet() -> String {
+fn kubelet_rule() -> String {
     format!("ip saddr {GATEWAY} meta mark and 0x4000 == 0 accept")
 }
 
 /// Returns the chains that filter new connections: the entry chain, and one for each selected Pod.
 pub fn chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String, Vec<String>>> {
-    let mut chains = BTreeMap::from([("policies".to_owned(), vec![of_kubelet()])]);
+    let mut chains = BTreeMap::from([("policies".to_owned(), vec![kubelet_rule()])]);
     for pod in pods {
         let Some(address) = address(pod) else { continue };
         let selects = |policy: &&Value| {
             policy["metadata"]["namespace"] == pod["metadata"]["namespace"]
-                && is_meant(&policy["spec"]["podSelector"], pod)
+                && selects_pod(&policy["spec"]["podSelector"], pod)
         };
-        let own: Vec<&Value> = policies.iter().filter(selects).collect();
-        if own.is_empty() {
+        let applicable: Vec<&Value> = policies.iter().filter(selects).collect();
+        if applicable.is_empty() {
             continue;
         }
         let name = format!("policy/{}", objects::key(pod));
         let mut rules = Vec::new();
-        for policy in own {
+        for policy in applicable {
             let checked = rules_of(policy, pods);
             rules.extend(
                 checked.with_context(|| format!("the network of e2e: NetworkPolicy {}", objects::key(policy)))?,
@@ -71,19 +71,19 @@ fn sources(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String
     if peer["podSelector"].is_null() || peer.as_object().is_some_and(|fields| fields.len() != 1) {
         bail!("the peer {peer} is not supported");
     }
-    let is_near = |pod: &&Value| pod["metadata"]["namespace"] == policy["metadata"]["namespace"];
-    let meant = pods.iter().filter(is_near).filter(|pod| is_meant(&peer["podSelector"], pod));
-    let all: Vec<String> = meant.filter_map(address).map(|address| address.to_string()).collect();
-    Ok((!all.is_empty()).then(|| format!("{{ {} }}", all.join(", "))))
+    let in_namespace = |pod: &&Value| pod["metadata"]["namespace"] == policy["metadata"]["namespace"];
+    let selected = pods.iter().filter(in_namespace).filter(|pod| selects_pod(&peer["podSelector"], pod));
+    let addresses: Vec<String> = selected.filter_map(address).map(|address| address.to_string()).collect();
+    Ok((!addresses.is_empty()).then(|| format!("{{ {} }}", addresses.join(", "))))
 }
 
-fn is_meant(selector: &Value, pod: &Value) -> bool {
-    let wanted = selector["matchLabels"].as_object().into_iter().flatten();
-    wanted.into_iter().all(|(key, value)| pod["metadata"]["labels"][key] == *value)
+fn selects_pod(selector: &Value, pod: &Value) -> bool {
+    let labels = selector["matchLabels"].as_object().into_iter().flatten();
+    labels.into_iter().all(|(key, value)| pod["metadata"]["labels"][key] == *value)
 }
 
 /// Returns the Pod IP. A `hostNetwork` Pod has none of its own.
 fn address(pod: &Value) -> Option<Ipv4Addr> {
-    let has_own = pod["spec"]["hostNetwork"] != true;
-    pod["status"]["podIP"].as_str().filter(|_| has_own)?.parse().ok()
+    let has_pod_ip = pod["spec"]["hostNetwork"] != true;
+    pod["status"]["podIP"].as_str().filter(|_| has_pod_ip)?.parse().ok()
 }

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use anyhow::{Result, ensure};
 
 /// The addresses below 10.244.1.0 belong to the fabric.
-const FIRST: u16 = 0x0100;
+const FIRST_ADDRESS: u16 = 0x0100;
 
 /// Never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
 #[derive(Debug)]
@@ -14,14 +14,14 @@ pub struct Pool(AtomicU16);
 
 impl Pool {
     pub const fn new() -> Self {
-        Self(AtomicU16::new(FIRST))
+        Self(AtomicU16::new(FIRST_ADDRESS))
     }
 
     /// Allocates the next address.
-    pub fn take(&self) -> Result<Ipv4Addr> {
+    pub fn allocate(&self) -> Result<Ipv4Addr> {
         loop {
             let next = self.0.fetch_add(1, Ordering::Relaxed);
-            ensure!(next >= FIRST, "all addresses of Pods are taken: a run has 64,000");
+            ensure!(next >= FIRST_ADDRESS, "all addresses of Pods are taken: a run has 64,000");
             let [third, fourth] = next.to_be_bytes();
             // The first and the last address of a /24 are legal here, but look like mistakes.
             if fourth != 0 && fourth != 255 {
@@ -36,9 +36,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_address_comes_twice_or_looks_like_a_network() {
+    fn addresses_are_unique_and_skip_0_and_255() {
         let pool = Pool::new();
-        let taken: Vec<Ipv4Addr> = (0..255).map(|_| pool.take().unwrap()).collect();
+        let taken: Vec<Ipv4Addr> = (0..255).map(|_| pool.allocate().unwrap()).collect();
         assert_eq!(taken[0], Ipv4Addr::new(10, 244, 1, 1));
         assert_eq!(taken[253], Ipv4Addr::new(10, 244, 1, 254));
         assert_eq!(taken[254], Ipv4Addr::new(10, 244, 2, 1));

@@ -13,7 +13,7 @@ use super::kernel::nft;
 use super::objects::{self, Node};
 use super::policies;
 use super::ruleset::Ruleset;
-use crate::plane::client::{Client, Event};
+use crate::control_plane::client::{Client, Event};
 
 /// The API versions and kinds to watch.
 const KINDS: [(&str, &str); 5] = [
@@ -35,37 +35,37 @@ impl ServiceProxy {
     pub fn sync(&mut self, [services, slices, nodes, policies, pods]: &[Vec<Value>; 5]) -> Result<bool> {
         let nodes = nodes.iter().filter_map(|node| Node::read(node).transpose()).collect::<Result<Vec<_>>>()?;
         let ports = backends::ports(services, slices)?;
-        let wanted = Ruleset::new(&ports, &nodes).with(policies::chains(policies, pods)?);
-        if self.applied.as_ref() == Some(&wanted) {
+        let desired = Ruleset::new(&ports, &nodes).with(policies::chains(policies, pods)?);
+        if self.applied.as_ref() == Some(&desired) {
             return Ok(false);
         }
-        nft(&wanted.transaction(self.applied.as_ref())).context("nft does not take the rules for Services")?;
-        self.applied = Some(wanted);
+        nft(&desired.transaction(self.applied.as_ref())).context("nft does not take the rules for Services")?;
+        self.applied = Some(desired);
         Ok(true)
     }
 
     /// Starts threads that keep the rules in sync until the API server stops.
-    pub fn follow(self, client: &Client) -> Following {
-        let following = Following::default();
+    pub fn start(self, client: &Client) -> ProxyHandle {
+        let handle = ProxyHandle::default();
         let (sender, receiver) = channel();
         for kind in KINDS {
-            let (client, sender, failure) = (client.clone(), sender.clone(), following.clone());
-            thread::spawn(move || failure.keep(watch(&client, kind, &sender)));
+            let (client, sender, failure) = (client.clone(), sender.clone(), handle.clone());
+            thread::spawn(move || failure.record_failure(watch(&client, kind, &sender)));
         }
-        let failure = following.clone();
-        thread::spawn(move || failure.keep(self.apply(&receiver)));
-        following
+        let failure = handle.clone();
+        thread::spawn(move || failure.record_failure(self.apply(&receiver)));
+        handle
     }
 
-    fn apply(mut self, news: &Receiver<News>) -> Result<()> {
-        let mut all: BTreeMap<&'static str, BTreeMap<String, Value>> = BTreeMap::new();
-        while let Ok(first) = news.recv() {
+    fn apply(mut self, updates: &Receiver<KindUpdate>) -> Result<()> {
+        let mut cache: BTreeMap<&'static str, BTreeMap<String, Value>> = BTreeMap::new();
+        while let Ok(first) = updates.recv() {
             // Batch all pending updates into one transaction.
-            for (kind, news) in std::iter::once(first).chain(news.try_iter()) {
-                learn(all.entry(kind).or_default(), news);
+            for (kind, updates) in std::iter::once(first).chain(updates.try_iter()) {
+                apply_update(cache.entry(kind).or_default(), updates);
             }
             self.sync(&KINDS.map(|(_, kind)| {
-                all.get(kind).map(|objects| objects.values().cloned().collect::<Vec<_>>()).unwrap_or_default()
+                cache.get(kind).map(|objects| objects.values().cloned().collect::<Vec<_>>()).unwrap_or_default()
             }))?;
         }
         Ok(())
@@ -73,48 +73,48 @@ impl ServiceProxy {
 }
 
 /// An update with the kind that it concerns.
-type News = (&'static str, Learned);
+type KindUpdate = (&'static str, Update);
 
-enum Learned {
+enum Update {
     /// The complete list of objects.
     All(Vec<Value>),
     /// A watch event for one object.
     One(Event),
 }
 
-fn learn(objects: &mut BTreeMap<String, Value>, learned: Learned) {
-    match learned {
-        Learned::All(all) => *objects = all.into_iter().map(|object| (objects::key(&object), object)).collect(),
-        Learned::One(Event { kind, object }) if kind == "DELETED" => {
+fn apply_update(objects: &mut BTreeMap<String, Value>, update: Update) {
+    match update {
+        Update::All(list) => *objects = list.into_iter().map(|object| (objects::key(&object), object)).collect(),
+        Update::One(Event { kind, object }) if kind == "DELETED" => {
             objects.remove(&objects::key(&object));
         }
-        Learned::One(Event { object, .. }) => {
+        Update::One(Event { object, .. }) => {
             objects.insert(objects::key(&object), object);
         }
     }
 }
 
 /// Forwards updates until the receiver is dropped, and restarts the watch when it breaks.
-fn watch(client: &Client, (api_version, kind): (&str, &'static str), news: &Sender<News>) -> Result<()> {
+fn watch(client: &Client, (api_version, kind): (&str, &'static str), updates: &Sender<KindUpdate>) -> Result<()> {
     loop {
         // List again, because no watch reports a deletion that happened between two watches.
-        let all = client.list(api_version, kind, None);
-        let all = all.with_context(|| format!("the rules for Services are old: no list of {kind}"))?;
-        if news.send((kind, Learned::All(all))).is_err() {
+        let list = client.list(api_version, kind, None);
+        let list = list.with_context(|| format!("the rules for Services are old: no list of {kind}"))?;
+        if updates.send((kind, Update::All(list))).is_err() {
             return Ok(());
         }
         // Ignore watch errors: if the problem persists, the next list request reports it.
-        let _ = client.watch(api_version, kind, &mut |event| news.send((kind, Learned::One(event))).is_ok());
+        let _ = client.watch(api_version, kind, &mut |event| updates.send((kind, Update::One(event))).is_ok());
     }
 }
 
 /// A handle to the running proxy.
 #[derive(Clone, Debug, Default)]
-pub struct Following {
+pub struct ProxyHandle {
     failure: Arc<Mutex<Option<String>>>,
 }
 
-impl Following {
+impl ProxyHandle {
     /// Fails with the reason if the proxy has stopped syncing the rules.
     pub fn check(&self) -> Result<()> {
         match self.failure.lock().ok().and_then(|failure| failure.clone()) {
@@ -124,8 +124,8 @@ impl Following {
     }
 
     /// Records the first failure, which is the cause of any later ones.
-    fn keep(&self, ended: Result<()>) {
-        if let (Err(error), Ok(mut failure)) = (ended, self.failure.lock()) {
+    fn record_failure(&self, result: Result<()>) {
+        if let (Err(error), Ok(mut failure)) = (result, self.failure.lock()) {
             failure.get_or_insert_with(|| format!("{error:#}"));
         }
     }

@@ -7,7 +7,7 @@ use std::net::Ipv4Addr;
 use super::backends::{Endpoint, ServicePort};
 use super::objects::Node;
 use super::{DNS, POD_RANGE};
-use crate::plane::SERVICE_RANGE;
+use crate::control_plane::SERVICE_RANGE;
 
 /// Marks a connection for SNAT to the fabric's address.
 const MASQUERADE: &str = "meta mark set meta mark or 0x4000";
@@ -60,19 +60,19 @@ impl Ruleset {
     }
 
     fn add(&mut self, port: &ServicePort, nodes: &[Node]) {
-        let own = format!("ip daddr {} tcp dport {}", port.address, port.port);
-        let endpoints = port.everywhere();
+        let cluster_ip = format!("ip daddr {} tcp dport {}", port.address, port.port);
+        let endpoints = port.cluster_endpoints();
         if !endpoints.is_empty() {
             let chain = self.balance(&format!("service/{}", port.name), port, &endpoints);
-            self.push("services", format!("{own} ip saddr != {POD_RANGE} {MASQUERADE}"));
-            self.push("services", format!("{own} goto {chain}"));
+            self.push("services", format!("{cluster_ip} ip saddr != {POD_RANGE} {MASQUERADE}"));
+            self.push("services", format!("{cluster_ip} goto {chain}"));
         }
         self.add_balancers(port, endpoints.is_empty());
         let Some(number) = port.node_port.filter(|_| !nodes.is_empty()) else { return };
         let all_nodes = format!("ip daddr {} tcp dport {number}", set(nodes.iter().map(|node| node.address)));
         if endpoints.is_empty() {
             self.push("refused", format!("{all_nodes} counter reject"));
-        } else if !port.stays_on_node {
+        } else if !port.is_local_policy {
             self.push("services", format!("{all_nodes} {MASQUERADE} goto service/{}", port.name));
         } else {
             // Traffic from Pods and nodes is internal, and is routed like traffic to the cluster IP.
@@ -87,28 +87,28 @@ impl Ruleset {
     /// Adds the rules for load balancer addresses. As with kube-proxy, they also apply to traffic from Pods.
     fn add_balancers(&mut self, port: &ServicePort, is_refused: bool) {
         for address in &port.balancers {
-            let here = format!("ip daddr {address} tcp dport {}", port.port);
+            let destination = format!("ip daddr {address} tcp dport {}", port.port);
             if !port.source_ranges.is_empty() {
-                self.push("services", format!("{here} ip saddr != {} counter drop", set(&port.source_ranges)));
+                self.push("services", format!("{destination} ip saddr != {} counter drop", set(&port.source_ranges)));
             }
             if is_refused {
-                self.push("refused", format!("{here} counter reject"));
+                self.push("refused", format!("{destination} counter reject"));
             } else {
-                let masquerade = if port.stays_on_node { "" } else { MASQUERADE };
-                self.push("services", format!("{here} {masquerade} goto service/{}", port.name));
+                let masquerade = if port.is_local_policy { "" } else { MASQUERADE };
+                self.push("services", format!("{destination} {masquerade} goto service/{}", port.name));
             }
         }
     }
 
     /// Adds the rules for external connections to one node under `externalTrafficPolicy: Local`.
     fn add_on_node(&mut self, port: &ServicePort, number: u16, node: &Node) {
-        let here = format!("ip daddr {} tcp dport {number}", node.address);
-        let endpoints = port.on_node(&node.name);
+        let destination = format!("ip daddr {} tcp dport {number}", node.address);
+        let endpoints = port.node_endpoints(&node.name);
         if endpoints.is_empty() {
-            self.push("refused", format!("{here} counter drop"));
+            self.push("refused", format!("{destination} counter drop"));
         } else {
             let chain = self.balance(&format!("node/{}/{}", node.name, port.name), port, &endpoints);
-            self.push("services", format!("{here} goto {chain}"));
+            self.push("services", format!("{destination} goto {chain}"));
         }
     }
 
@@ -158,8 +158,8 @@ impl Ruleset {
     pub fn transaction(&self, previous: Option<&Self>) -> String {
         let clear = if previous.is_some() { "flush" } else { "delete" };
         let mut text = format!("add table ip services\n{clear} table ip services\nadd table ip services\n");
-        let mut line = |words: std::fmt::Arguments| {
-            let _ = writeln!(text, "{words}");
+        let mut line = |args: std::fmt::Arguments| {
+            let _ = writeln!(text, "{args}");
         };
         for (name, seconds) in &self.affinities {
             line(format_args!(
@@ -194,9 +194,9 @@ fn affinity(endpoint_chain: &str, seconds: u32) -> String {
     format!("clients/{seconds}/{endpoint_chain}")
 }
 
-fn set(all: impl IntoIterator<Item: ToString>) -> String {
-    let all: Vec<String> = all.into_iter().map(|one| one.to_string()).collect();
-    format!("{{ {} }}", all.join(", "))
+fn set(items: impl IntoIterator<Item: ToString>) -> String {
+    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    format!("{{ {} }}", items.join(", "))
 }
 
 #[cfg(test)]
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn without_an_endpoint_every_way_is_refused() {
+    fn a_service_without_endpoints_rejects_connections() {
         let rules = rules(&json!({}), &[]);
         assert_eq!(chain(&rules, "services"), [""; 0]);
         assert_eq!(
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stays_on_a_node_is_lost_where_no_endpoint_is() {
+    fn local_policy_drops_traffic_on_nodes_without_endpoints() {
         let rules = rules(&json!({"externalTrafficPolicy": "Local"}), &["10.244.1.1"]);
         assert_eq!(
             chain(&rules, "services").last(),
@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_is_remembered_over_a_change_of_the_rules() {
+    fn session_affinity_survives_a_rule_update() {
         let fields = json!({"sessionAffinity": "ClientIP",
             "sessionAffinityConfig": {"clientIP": {"timeoutSeconds": 60}}});
         let (before, after) = (rules(&fields, &["10.244.1.1", "10.244.1.2"]), rules(&fields, &["10.244.1.1"]));

@@ -37,17 +37,17 @@ pub struct Group {
 }
 
 /// Returns the cgroups below which a run creates its own, one for each hierarchy that is mounted at `mounts`.
-fn parents(own: &str, mounts: &Path) -> Result<Vec<Group>> {
-    let entries = own.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
+fn parents(membership: &str, mounts: &Path) -> Result<Vec<Group>> {
+    let entries = membership.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
     let below = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
     if mounts.join("cgroup.controllers").is_file() {
         let (_, path) = entries.clone().find(|(controllers, _)| controllers.is_empty()).context("no v2 cgroup")?;
         let delegates = |group: &&Path| {
             let enabled = fs::read_to_string(group.join("cgroup.subtree_control")).unwrap_or_default();
-            REQUIRED.iter().all(|required| enabled.split_whitespace().any(|one| one == *required))
+            REQUIRED.iter().all(|required| enabled.split_whitespace().any(|controller| controller == *required))
         };
-        let own = below(mounts, path);
-        let parent = own.ancestors().take_while(|group| group.starts_with(mounts)).find(delegates);
+        let membership = below(mounts, path);
+        let parent = membership.ancestors().take_while(|group| group.starts_with(mounts)).find(delegates);
         let parent =
             parent.with_context(|| format!("no cgroup above this process delegates {}", REQUIRED.join(", ")))?;
         return Ok(vec![Group { controllers: String::new(), path: parent.to_owned() }]);
@@ -61,14 +61,14 @@ fn parents(own: &str, mounts: &Path) -> Result<Vec<Group>> {
     Ok(groups)
 }
 
-fn own_parents() -> Result<Vec<Group>> {
+fn current_parents() -> Result<Vec<Group>> {
     parents(&fs::read_to_string("/proc/self/cgroup")?, Path::new(MOUNTS))
 }
 
 /// Creates the cgroups of a node.
 pub fn create(node: &str) -> Result<Vec<Group>> {
     let run = format!("{PREFIX}{}", std::env::var(RUN).context(RUN)?);
-    own_parents()?.iter().map(|parent| parent.child(&run)?.delegating()?.child(node)).collect()
+    current_parents()?.iter().map(|parent| parent.child(&run)?.delegating()?.child(node)).collect()
 }
 
 impl Group {
@@ -88,7 +88,8 @@ impl Group {
     fn delegating(self) -> Result<Self> {
         if self.controllers.is_empty() {
             let available = fs::read_to_string(self.path.join("cgroup.controllers"))?;
-            let enabled: Vec<String> = available.split_whitespace().map(|one| format!("+{one}")).collect();
+            let enabled: Vec<String> =
+                available.split_whitespace().map(|controller| format!("+{controller}")).collect();
             fs::write(self.path.join("cgroup.subtree_control"), enabled.join(" "))?;
         }
         Ok(self)
@@ -99,7 +100,8 @@ impl Group {
     }
 }
 
-/// Moves this process into the cgroups of a node, and mounts them as the roots of their hierarchies in a read-only `/sys`.
+/// Moves this process into the cgroups of a node, and mounts them as the roots of their hierarchies in a read-only
+/// `/sys`.
 pub fn enter(groups: &[Group]) -> Result<()> {
     groups.iter().try_for_each(Group::join)?;
     unshare(CloneFlags::CLONE_NEWCGROUP).context("cannot create a cgroup namespace")?;
@@ -133,10 +135,10 @@ pub struct Cpu(PathBuf);
 
 impl Cpu {
     /// Returns the controller of a process; fails unless the process belongs to a node of a test run.
-    pub fn of(process: Pid) -> Result<Self> {
+    pub fn from_process(process: Pid) -> Result<Self> {
         let groups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
         let mut entries = groups.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
-        let v1 = entries.clone().find(|(controllers, _)| controllers.split(',').any(|one| one == "cpu"));
+        let v1 = entries.clone().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
         let (hierarchy, path) =
             v1.or_else(|| entries.find(|(controllers, _)| controllers.is_empty())).context("no cgroup")?;
         ensure!(path.contains(PREFIX), "process {process} is in the foreign cgroup {path}");
@@ -165,10 +167,10 @@ impl Cpu {
 
 /// Removes the cgroups of this run and of interrupted ones. The kernel keeps every cgroup that still has a process.
 pub fn clean_up() {
-    let is_over = |run: &str| run == std::process::id().to_string() || !Path::new("/proc").join(run).exists();
-    for parent in own_parents().unwrap_or_default() {
+    let is_finished = |run: &str| run == std::process::id().to_string() || !Path::new("/proc").join(run).exists();
+    for parent in current_parents().unwrap_or_default() {
         for entry in fs::read_dir(parent.path).into_iter().flatten().flatten() {
-            if entry.file_name().to_string_lossy().strip_prefix(PREFIX).is_some_and(is_over) {
+            if entry.file_name().to_string_lossy().strip_prefix(PREFIX).is_some_and(is_finished) {
                 remove(&entry.path());
             }
         }
@@ -187,13 +189,13 @@ mod tests {
     use super::*;
 
     /// Returns the parents in a directory that imitates /sys/fs/cgroup, as `controllers:path`.
-    fn found(name: &str, own: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
+    fn parents_in(name: &str, membership: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
         let mounts = std::env::temp_dir().join(format!("rmq-cgroup-{}-{name}", std::process::id()));
         for (file, text) in files {
             fs::create_dir_all(mounts.join(file).parent().unwrap()).unwrap();
             fs::write(mounts.join(file), text).unwrap();
         }
-        let groups = parents(own, &mounts);
+        let groups = parents(membership, &mounts);
         fs::remove_dir_all(&mounts).unwrap();
         let text =
             |group: &Group| format!("{}:{}", group.controllers, group.path.strip_prefix(&mounts).unwrap().display());
@@ -204,14 +206,14 @@ mod tests {
     fn v1_uses_the_own_cgroup_of_each_mounted_hierarchy() {
         let own = "4:name=systemd:/\n3:rdma:/\n2:cpu,cpuacct:/a\n0::/\n";
         let files = [("systemd/tasks", ""), ("cpu,cpuacct/a/tasks", "")];
-        assert_eq!(found("v1", own, &files).unwrap(), ["name=systemd:systemd", "cpu,cpuacct:cpu,cpuacct/a"]);
+        assert_eq!(parents_in("v1", own, &files).unwrap(), ["name=systemd:systemd", "cpu,cpuacct:cpu,cpuacct/a"]);
     }
 
     #[test]
     fn v2_uses_the_nearest_cgroup_that_delegates_every_controller() {
         let mut files = vec![("cgroup.controllers", ""), ("a/b/cgroup.subtree_control", "cpu memory pids\n")];
-        assert!(found("none", "0::/a/b/c\n", &files).unwrap_err().to_string().contains("delegates cpu, cpuset"));
+        assert!(parents_in("none", "0::/a/b/c\n", &files).unwrap_err().to_string().contains("delegates cpu, cpuset"));
         files.push(("a/cgroup.subtree_control", "cpuset cpu io memory pids\n"));
-        assert_eq!(found("v2", "0::/a/b/c\n", &files).unwrap(), [":a"]);
+        assert_eq!(parents_in("v2", "0::/a/b/c\n", &files).unwrap(), [":a"]);
     }
 }

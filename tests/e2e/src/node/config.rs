@@ -68,7 +68,8 @@ pub(super) fn kubelet(spec: &Spec) -> Result<Command> {
         "volumePluginDir": "/var/lib/kubelet/flex",
         // Images cannot be pulled again, and the free disk space is the host's. `emptyDir` limits still apply.
         "imageGCHighThresholdPercent": 100,
-        "evictionHard": signals.into_iter().map(|signal| (signal.to_owned(), json!("0%"))).collect::<serde_json::Map<_, _>>(),
+        "evictionHard": signals.into_iter().map(|signal| (signal.to_owned(), json!("0%")))
+            .collect::<serde_json::Map<_, _>>(),
     });
     let file = spec.root.join("kubelet.json");
     std::fs::write(&file, config.to_string())?;

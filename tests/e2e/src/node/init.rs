@@ -61,10 +61,10 @@ pub fn run(file: &Path) -> Result<()> {
         prepare(&mut command);
         Ok((command.stdout(file.try_clone()?).stderr(file).spawn().with_context(|| format!("{command:?}"))?.id(), log))
     };
-    let ctr = |words: &[&str]| {
+    let ctr = |args: &[&str]| {
         let mut command = Command::new("ctr");
         prepare(&mut command);
-        output(command.args(["--namespace", "k8s.io"]).args(words))
+        output(command.args(["--namespace", "k8s.io"]).args(args))
     };
     // A runc that cannot start would otherwise show only as Pods that stay Pending.
     let mut runc = Command::new("runc");
@@ -77,7 +77,7 @@ pub fn run(file: &Path) -> Result<()> {
     loop {
         let status = wait()?;
         let pid = status.pid().and_then(|pid| u32::try_from(pid.as_raw()).ok());
-        if let Some((_, log)) = programs.iter().find(|(own, _)| Some(*own) == pid) {
+        if let Some((_, log)) = programs.iter().find(|(child, _)| Some(*child) == pid) {
             bail!("{status:?}: {} ends with\n{}", log.display(), tail(log, 12));
         }
     }

@@ -16,10 +16,10 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
+use crate::control_plane::ControlPlane;
+use crate::control_plane::client::Client;
 use crate::kubelet::volumes::node_path;
 use crate::network::{DNS, Fabric, GATEWAY, Host};
-use crate::plane::Plane;
-use crate::plane::client::Client;
 use crate::process::{Daemon, wait_for};
 use crate::sandbox::{Scratch, this_program};
 use crate::tools::NodeTools;
@@ -47,7 +47,7 @@ pub struct Launch<'a> {
     /// The programs and images.
     pub tools: &'a NodeTools,
     pub scratch: &'a Scratch,
-    pub plane: &'a Plane,
+    pub control_plane: &'a ControlPlane,
     /// The directory for the logs of the node's programs.
     pub logs: &'a Path,
 }
@@ -55,7 +55,7 @@ pub struct Launch<'a> {
 impl RealNodes {
     /// Starts the nodes and waits until the scheduler can use all of them.
     pub fn start(launch: &Launch<'_>, machines: &[(&str, &str)]) -> Result<Self> {
-        let client = &launch.plane.client;
+        let client = &launch.control_plane.client;
         publish_dns(client)?;
         let (mut daemons, mut hosts) = (Vec::new(), Vec::new());
         for (index, (name, address)) in (0..).zip(machines) {
@@ -89,7 +89,7 @@ impl Launch<'_> {
             pod_range,
             root: node_path(self.scratch, name, "/"),
             logs: self.logs.to_owned(),
-            kubeconfig: self.plane.kubeconfig_of_nodes(),
+            kubeconfig: self.control_plane.node_kubeconfig(),
             cgroups: cgroup::create(name)?,
             tools: self.tools.clone(),
         };
@@ -106,7 +106,8 @@ impl Launch<'_> {
 /// A node loses its taints a moment after it becomes ready.
 fn is_schedulable(node: &Value) -> bool {
     let mut conditions = node["status"]["conditions"].as_array().into_iter().flatten();
-    conditions.any(|it| it["type"] == "Ready" && it["status"] == "True") && node["spec"]["taints"].is_null()
+    conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
+        && node["spec"]["taints"].is_null()
 }
 
 /// Creates the Service by which Pods reach CoreDNS, which runs on the fabric.

@@ -3,15 +3,15 @@
 use anyhow::Result;
 use serde_json::{Map, Value, json};
 
-use crate::plane::client::Client;
+use crate::control_plane::client::Client;
 
 /// Returns a target for each port of each container in a namespace, for `http_sd_configs`.
 pub fn targets(client: &Client, namespace: &str) -> Result<Value> {
     let pods = client.list("v1", "Pod", Some(namespace))?;
-    Ok(pods.iter().filter(|pod| pod["status"]["podIP"].is_string()).flat_map(of_pod).collect())
+    Ok(pods.iter().filter(|pod| pod["status"]["podIP"].is_string()).flat_map(pod_targets).collect())
 }
 
-fn of_pod(pod: &Value) -> Vec<Value> {
+fn pod_targets(pod: &Value) -> Vec<Value> {
     let (metadata, status) = (&pod["metadata"], &pod["status"]);
     let conditions = status["conditions"].as_array().into_iter().flatten();
     let ready = conditions.filter(|condition| condition["type"] == "Ready").find_map(|ready| ready["status"].as_str());

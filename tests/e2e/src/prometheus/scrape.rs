@@ -59,7 +59,7 @@ pub fn jobs(objects: &[Value], server: SocketAddr) -> Result<Vec<Value>> {
                 "http_sd_configs": [{"url": format!("http://{server}/pods/{namespace}"), "refresh_interval": "1s"}],
                 "scrape_interval": endpoint.interval,
                 "relabel_configs": relabelings,
-                "metric_relabel_configs": endpoint.metric_relabelings.iter().map(own).collect::<Vec<_>>(),
+                "metric_relabel_configs": endpoint.metric_relabelings.iter().map(to_prometheus).collect::<Vec<_>>(),
             }));
         }
     }
@@ -71,26 +71,26 @@ fn relabelings(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<Value
     let copy = |from: &str, to: &str| json!({"source_labels": [from], "target_label": to});
     let phase =
         json!({"action": "drop", "source_labels": ["__meta_kubernetes_pod_phase"], "regex": "(Failed|Succeeded)"});
-    let mut all = vec![phase];
-    all.extend(selector.match_labels.iter().map(|(key, value)| {
+    let mut configs = vec![phase];
+    configs.extend(selector.match_labels.iter().map(|(key, value)| {
         let key = sanitized(key);
         let labels = ["label", "labelpresent"].map(|kind| format!("__meta_kubernetes_pod_{kind}_{key}"));
         keep(&labels, &format!("({value});true"))
     }));
-    all.push(keep(&["__meta_kubernetes_pod_container_port_name".to_owned()], &endpoint.port));
-    all.extend([
+    configs.push(keep(&["__meta_kubernetes_pod_container_port_name".to_owned()], &endpoint.port));
+    configs.extend([
         copy("__meta_kubernetes_namespace", "namespace"),
         copy("__meta_kubernetes_pod_container_name", "container"),
         copy("__meta_kubernetes_pod_name", "pod"),
         json!({"target_label": "job", "replacement": job}),
         json!({"target_label": "endpoint", "replacement": endpoint.port}),
     ]);
-    all.extend(endpoint.relabelings.iter().map(own));
-    all
+    configs.extend(endpoint.relabelings.iter().map(to_prometheus));
+    configs
 }
 
 /// Converts a relabeling to Prometheus's snake-case field names.
-fn own(relabeling: &Relabeling) -> Value {
+fn to_prometheus(relabeling: &Relabeling) -> Value {
     let mut config = serde_json::Map::new();
     let Relabeling { source_labels, target_label, action, regex } = relabeling;
     config.extend(source_labels.iter().map(|labels| ("source_labels".to_owned(), json!(labels))));

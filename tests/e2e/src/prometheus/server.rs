@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 /// The server thread. Dropping this stops it.
 pub struct Server {
     pub address: SocketAddr,
-    ended: Arc<AtomicBool>,
+    shutdown: Arc<AtomicBool>,
 }
 
 impl Server {
@@ -19,29 +19,29 @@ impl Server {
     pub fn start(page: impl Fn(&str) -> Result<(&'static str, String)> + Send + 'static) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").context("no port for a web server")?;
         let address = listener.local_addr()?;
-        let ended = Arc::new(AtomicBool::default());
-        let flag = Arc::clone(&ended);
+        let shutdown = Arc::new(AtomicBool::default());
+        let flag = Arc::clone(&shutdown);
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 if flag.load(Ordering::Relaxed) {
                     return;
                 }
                 // Prometheus reports a failed request and retries it.
-                let _ = answer(stream, &page);
+                let _ = respond(stream, &page);
             }
         });
-        Ok(Self { address, ended })
+        Ok(Self { address, shutdown })
     }
 }
 
 impl Drop for Server {
     fn drop(&mut self) {
-        self.ended.store(true, Ordering::Relaxed);
+        self.shutdown.store(true, Ordering::Relaxed);
         let _ = TcpStream::connect(self.address);
     }
 }
 
-fn answer(mut stream: TcpStream, page: &impl Fn(&str) -> Result<(&'static str, String)>) -> Result<()> {
+fn respond(mut stream: TcpStream, page: &impl Fn(&str) -> Result<(&'static str, String)>) -> Result<()> {
     let mut request = BufReader::new(stream.try_clone()?);
     let (mut first, mut line) = (String::new(), String::new());
     request.read_line(&mut first)?;

@@ -113,8 +113,8 @@ impl Assertion {
     }
 
     /// Attributes an error to this assertion, unless it already carries one.
-    pub fn holds_if<T>(self, result: Result<T>) -> Result<T> {
-        result.map_err(|error| match Failed::of(&error) {
+    pub fn attribute<T>(self, result: Result<T>) -> Result<T> {
+        result.map_err(|error| match Failed::assertion_of(&error) {
             Some(_) => error,
             None => Failed { assertion: self, detail: format!("{error:#}") }.into(),
         })
@@ -153,7 +153,7 @@ pub struct Failed {
 
 impl Failed {
     /// Returns the assertion that an error carries, under any added context.
-    pub fn of(error: &Error) -> Option<Assertion> {
+    pub fn assertion_of(error: &Error) -> Option<Assertion> {
         error.downcast_ref::<Self>().map(|failed| failed.assertion)
     }
 }

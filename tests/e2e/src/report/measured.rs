@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::rocketmq::ledger::account::Account;
+use crate::rocketmq::ledger::reconciliation::Reconciliation;
 
 /// A duration in seconds.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd, Serialize)]
@@ -13,7 +13,7 @@ pub struct Seconds(pub f64);
 /// The measurements of one scenario. A missing value was not measured.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Measured {
+pub struct Measurements {
     /// The time from applying the manifests until all Pods are ready and their Services have endpoints.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub boot: Option<Seconds>,
@@ -46,7 +46,7 @@ pub struct Measured {
     pub longest_gap: Option<Seconds>,
     /// The injected faults and their effect on the producer.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub faults: Vec<FaultMeasured>,
+    pub faults: Vec<FaultImpact>,
     /// The processes that were stopped.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stops: Vec<Stop>,
@@ -58,33 +58,34 @@ pub struct Measured {
     pub notes: Vec<String>,
 }
 
-impl Measured {
+impl Measurements {
     /// Records the result of a message reconciliation.
-    pub fn note_account(&mut self, account: &Account) {
-        self.acknowledged = Some(account.acknowledged);
-        self.read = Some(account.read);
-        self.lost = Some(account.lost.len());
-        self.positions_twice = Some(account.positions_twice.len());
-        self.read_again = Some(account.read_again);
-        if !account.deleted.is_empty() {
-            self.notes.push(format!("{} acknowledged messages were in files that are deleted", account.deleted.len()));
+    pub fn record_reconciliation(&mut self, reconciliation: &Reconciliation) {
+        self.acknowledged = Some(reconciliation.acknowledged);
+        self.read = Some(reconciliation.read);
+        self.lost = Some(reconciliation.lost.len());
+        self.positions_twice = Some(reconciliation.duplicate_positions.len());
+        self.read_again = Some(reconciliation.read_again);
+        if !reconciliation.deleted.is_empty() {
+            self.notes
+                .push(format!("{} acknowledged messages were in files that are deleted", reconciliation.deleted.len()));
         }
-        if account.unacknowledged > 0 {
-            self.notes.push(format!("{} messages are stored that nobody acknowledged", account.unacknowledged));
+        if reconciliation.unacknowledged > 0 {
+            self.notes.push(format!("{} messages are stored that nobody acknowledged", reconciliation.unacknowledged));
         }
     }
 
     /// Records a container's memory use, and keeps the maximum.
-    pub fn note_memory(&mut self, container: &str, mebibytes: u64) {
-        let most = self.memory.entry(container.to_owned()).or_default();
-        *most = (*most).max(mebibytes);
+    pub fn record_memory(&mut self, container: &str, mebibytes: u64) {
+        let peak = self.memory.entry(container.to_owned()).or_default();
+        *peak = (*peak).max(mebibytes);
     }
 }
 
 /// The effect of one injected fault.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct FaultMeasured {
+pub struct FaultImpact {
     /// The description of the fault.
     pub name: String,
     /// The longest interval without an acknowledgement that is attributed to the fault.

@@ -13,7 +13,7 @@ use anyhow::{Context, Result};
 use serde::Serialize;
 
 use assertion::{Assertion, Failed};
-use measured::{Measured, Seconds};
+use measured::{Measurements, Seconds};
 
 /// The outcome of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -32,10 +32,10 @@ pub enum Outcome {
 
 impl Outcome {
     /// Converts a scenario's result.
-    pub fn of(result: &Result<()>) -> Self {
+    pub fn from_result(result: &Result<()>) -> Self {
         match result {
             Ok(()) => Self::Passed,
-            Err(error) => Self::Failed { assertion: Failed::of(error), detail: format!("{error:#}") },
+            Err(error) => Self::Failed { assertion: Failed::assertion_of(error), detail: format!("{error:#}") },
         }
     }
 }
@@ -51,7 +51,7 @@ pub struct Scenario {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub took: Option<Seconds>,
     /// The measurements up to the scenario's end or failure.
-    pub measured: Measured,
+    pub measured: Measurements,
 }
 
 /// The results of all scenarios of a run.
@@ -63,10 +63,10 @@ pub struct Report {
 
 impl Report {
     /// Runs a scenario and records its outcome and measurements. Returns whether it passed.
-    pub fn run(&mut self, name: &str, scenario: impl FnOnce(&mut Measured) -> Result<()>) -> bool {
+    pub fn run(&mut self, name: &str, scenario: impl FnOnce(&mut Measurements) -> Result<()>) -> bool {
         let begin = Instant::now();
-        let mut measured = Measured::default();
-        let outcome = Outcome::of(&scenario(&mut measured));
+        let mut measured = Measurements::default();
+        let outcome = Outcome::from_result(&scenario(&mut measured));
         let is_passed = outcome == Outcome::Passed;
         self.scenarios.push(Scenario {
             name: name.to_owned(),
@@ -78,7 +78,7 @@ impl Report {
     }
 
     /// Returns true if no scenario failed.
-    pub fn is_sound(&self) -> bool {
+    pub fn all_passed(&self) -> bool {
         !self.scenarios.iter().any(|scenario| matches!(scenario.outcome, Outcome::Failed { .. }))
     }
 

@@ -2,18 +2,18 @@
 
 use std::fmt::{Display, Write};
 
-use super::measured::{Measured, Seconds};
+use super::measured::{Measurements, Seconds};
 use super::{Outcome, Report, Scenario};
 
-const HEAD: [&str; 11] =
+const HEADER: [&str; 11] =
     ["scenario", "outcome", "boot", "leader", "msg/s", "acked", "read", "lost", "twice", "gap", "took"];
 
 /// The index of the first numeric column.
-const FIRST_NUMBER: usize = 2;
+const FIRST_NUMERIC_COLUMN: usize = 2;
 
 /// Returns a table with one row per scenario, followed by each scenario's details.
 pub(super) fn text(report: &Report) -> String {
-    let mut rows = vec![HEAD.map(str::to_owned)];
+    let mut rows = vec![HEADER.map(str::to_owned)];
     rows.extend(report.scenarios.iter().map(row));
     let mut text = aligned(&rows);
     for scenario in &report.scenarios {
@@ -23,7 +23,7 @@ pub(super) fn text(report: &Report) -> String {
 }
 
 fn row(scenario: &Scenario) -> [String; 11] {
-    let Measured { boot, one_leader, rate, acknowledged, read, lost, positions_twice, longest_gap, .. } =
+    let Measurements { boot, one_leader, rate, acknowledged, read, lost, positions_twice, longest_gap, .. } =
         &scenario.measured;
     [
         scenario.name.clone(),
@@ -60,10 +60,10 @@ impl Display for Seconds {
 
 fn aligned(rows: &[[String; 11]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..HEAD.len()).map(width).collect();
+    let widths: Vec<usize> = (0..HEADER.len()).map(width).collect();
     let line = |row: &[String; 11]| {
         let cells = row.iter().zip(&widths).enumerate().map(|(column, (cell, width))| match column {
-            0..FIRST_NUMBER => format!("{cell:<width$}"),
+            0..FIRST_NUMERIC_COLUMN => format!("{cell:<width$}"),
             _ => format!("{cell:>width$}"),
         });
         cells.collect::<Vec<_>>().join("  ").trim_end().to_owned() + "\n"
@@ -91,7 +91,7 @@ fn details(scenario: &Scenario) -> String {
         let (container, signal, code) = (&stop.container, &stop.signal, stop.exit_code);
         line(&mut text, "stop", &format!("{container}: {signal}, exit code {code} after {}{abort}", stop.took));
     }
-    let memory: Vec<String> = measured.memory.iter().map(|(name, most)| format!("{name} {most} MiB")).collect();
+    let memory: Vec<String> = measured.memory.iter().map(|(name, peak)| format!("{name} {peak} MiB")).collect();
     if !memory.is_empty() {
         line(&mut text, "memory", &memory.join(", "));
     }
@@ -101,8 +101,8 @@ fn details(scenario: &Scenario) -> String {
     if text.is_empty() { text } else { format!("\n{}\n{text}", scenario.name) }
 }
 
-fn line(text: &mut String, what: &str, story: &str) {
-    let story = story.trim_end().replace('\n', "\n             ");
+fn line(text: &mut String, what: &str, detail: &str) {
+    let detail = detail.trim_end().replace('\n', "\n             ");
     // Writing to a `String` cannot fail.
-    let _ = writeln!(text, "  {what:<8}   {story}");
+    let _ = writeln!(text, "  {what:<8}   {detail}");
 }

@@ -2,11 +2,11 @@
 
 use anyhow::bail;
 
-use super::measured::{FaultMeasured, Stop};
+use super::measured::{FaultImpact, Stop};
 use super::*;
 
 #[test]
-fn names_of_assertions_lead_back_to_them() {
+fn assertion_names_round_trip() {
     for assertion in Assertion::ALL {
         assert_eq!(assertion.name().parse::<Assertion>().unwrap(), *assertion);
         assert_eq!(serde_json::to_value(assertion).unwrap(), assertion.name());
@@ -20,17 +20,17 @@ fn names_of_assertions_lead_back_to_them() {
 fn a_failure_keeps_its_name_under_any_context() {
     let lost = Assertion::NothingLost.check(false, || "3 of 5".to_owned());
     let error = lost.context("after the second kill").unwrap_err();
-    assert_eq!(Failed::of(&error), Some(Assertion::NothingLost));
-    let wrapped = Assertion::Gap.holds_if::<()>(Err(error)).unwrap_err();
-    assert_eq!(Failed::of(&wrapped), Some(Assertion::NothingLost));
+    assert_eq!(Failed::assertion_of(&error), Some(Assertion::NothingLost));
+    let wrapped = Assertion::Gap.attribute::<()>(Err(error)).unwrap_err();
+    assert_eq!(Failed::assertion_of(&wrapped), Some(Assertion::NothingLost));
     assert_eq!(format!("{wrapped:#}"), "after the second kill: nothing-lost: 3 of 5");
 }
 
 #[test]
-fn an_error_without_a_name_gets_the_one_that_it_is_held_against() {
+fn a_plain_error_is_attributed_to_the_assertion() {
     let result: Result<()> = Err(anyhow::anyhow!("refused").context("the leader"));
-    let error = Assertion::OneLeader.holds_if(result).unwrap_err();
-    assert_eq!(Failed::of(&error), Some(Assertion::OneLeader));
+    let error = Assertion::OneLeader.attribute(result).unwrap_err();
+    assert_eq!(Failed::assertion_of(&error), Some(Assertion::OneLeader));
     assert_eq!(error.to_string(), "one-leader: the leader: refused");
 }
 
@@ -40,9 +40,9 @@ fn report() -> Report {
         measured.boot = Some(Seconds(12.345));
         measured.acknowledged = Some(1000);
         measured.lost = Some(0);
-        measured.faults.push(FaultMeasured { name: "kill -9 of broker-0".to_owned(), gap: Seconds(7.25) });
-        measured.note_memory("broker-0", 200);
-        measured.note_memory("broker-0", 180);
+        measured.faults.push(FaultImpact { name: "kill -9 of broker-0".to_owned(), gap: Seconds(7.25) });
+        measured.record_memory("broker-0", 200);
+        measured.record_memory("broker-0", 180);
         Ok(())
     });
     report.run("stop", |measured| {
@@ -64,7 +64,7 @@ fn report() -> Report {
 }
 
 #[test]
-fn people_read_a_table_and_then_what_does_not_fit_into_it() {
+fn text_report_has_a_table_and_details() {
     let want = "\
 scenario  outcome              boot  leader  msg/s  acked  read  lost  twice  gap    took
 failover  passed             12.3 s       -      -   1000     -     0      -    -  90.0 s
@@ -84,11 +84,11 @@ broken
   failed     no such file
 ";
     assert_eq!(report().to_string(), want);
-    assert!(!report().is_sound());
+    assert!(!report().all_passed());
 }
 
 #[test]
-fn machines_read_names_and_only_what_was_measured() {
+fn json_report_omits_unmeasured_values() {
     let json = serde_json::to_value(report()).unwrap();
     let scenarios = &json["scenarios"];
     assert_eq!(scenarios[0]["outcome"], "passed");

@@ -9,16 +9,16 @@ use anyhow::{Context, Result};
 
 use super::driver::Driver;
 use super::driver::replies::Drained;
-use super::ledger::account::Account;
+use super::ledger::reconciliation::Reconciliation;
 use super::ledger::{self, Acknowledged};
-use crate::patience::Patience;
+use crate::deadline::Deadline;
 
 /// The longest time for which one drain retries a failing broker.
-const PATIENCE: Duration = Duration::from_secs(20);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The result of an audit.
 pub struct Audit {
-    pub account: Account,
+    pub reconciliation: Reconciliation,
     /// The number of messages whose body differs from the one that was sent.
     pub damaged: u64,
 }
@@ -27,28 +27,28 @@ pub struct Audit {
 ///
 /// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the drain
 /// is repeated while messages are missing, until `timeout`.
-pub fn audit(reader: &Driver, topic: &str, journals: &[PathBuf], patience: Duration) -> Result<Audit> {
+pub fn audit(reader: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<Audit> {
     let acknowledged: Vec<Vec<Acknowledged>> =
         journals.iter().map(|journal| ledger::acknowledged(journal)).collect::<Result<_>>()?;
     let acknowledged = acknowledged.concat();
-    let mut left = Patience::new(patience);
+    let mut deadline = Deadline::new(timeout);
     loop {
-        let audit = audit_once(reader, topic, &acknowledged, PATIENCE.min(patience));
-        let is_whole = audit.as_ref().is_ok_and(|audit| audit.account.lost.is_empty());
-        if is_whole || left.is_over() {
+        let audit = audit_once(reader, topic, &acknowledged, DRAIN_TIMEOUT.min(timeout));
+        let is_complete = audit.as_ref().is_ok_and(|audit| audit.reconciliation.lost.is_empty());
+        if is_complete || deadline.has_expired() {
             return audit;
         }
         thread::sleep(Duration::from_secs(1));
     }
 }
 
-fn audit_once(reader: &Driver, topic: &str, acknowledged: &[Acknowledged], patience: Duration) -> Result<Audit> {
-    let drained = reader.drain(topic, patience).with_context(|| format!("draining {topic}"))?;
-    Ok(Audit { account: account(acknowledged, &drained, &drained.file)?, damaged: drained.damaged })
+fn audit_once(reader: &Driver, topic: &str, acknowledged: &[Acknowledged], timeout: Duration) -> Result<Audit> {
+    let drained = reader.drain(topic, timeout).with_context(|| format!("draining {topic}"))?;
+    Ok(Audit { reconciliation: reconciliation(acknowledged, &drained, &drained.file)?, damaged: drained.damaged })
 }
 
-fn account(acknowledged: &[Acknowledged], drained: &Drained, file: &Path) -> Result<Account> {
-    let first: BTreeMap<(String, u32), u64> =
+fn reconciliation(acknowledged: &[Acknowledged], drained: &Drained, file: &Path) -> Result<Reconciliation> {
+    let min_offsets: BTreeMap<(String, u32), u64> =
         drained.queues.iter().map(|queue| ((queue.broker.clone(), queue.number), queue.min)).collect();
-    Ok(Account::new(acknowledged, &ledger::drained(file)?, &first))
+    Ok(Reconciliation::new(acknowledged, &ledger::drained(file)?, &min_offsets))
 }

@@ -9,24 +9,24 @@ use serde::Deserialize;
 
 use super::remoting::{Code, Request};
 
-const PATIENCE: Duration = Duration::from_secs(3);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The replica state of a broker group, according to the leader controller.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Copies {
+pub struct ReplicaState {
     /// The master epoch, which increases with each election.
     pub master_epoch: u64,
-    /// The SyncStateSet: the master and the replicas that can be elected.
+    /// The `SyncStateSet`: the master and the replicas that can be elected.
     pub in_sync_replicas: Vec<Replica>,
     not_in_sync_replicas: Vec<Replica>,
 }
 
-impl Copies {
+impl ReplicaState {
     /// Returns the address of each replica by its controller-assigned broker ID.
     pub fn members(&self) -> BTreeMap<u64, String> {
-        let all = self.in_sync_replicas.iter().chain(&self.not_in_sync_replicas);
-        all.map(|replica| (replica.broker_id, replica.broker_address.clone())).collect()
+        let replicas = self.in_sync_replicas.iter().chain(&self.not_in_sync_replicas);
+        replicas.map(|replica| (replica.broker_id, replica.broker_address.clone())).collect()
     }
 }
 
@@ -40,22 +40,22 @@ pub struct Replica {
 
 /// Queries a controller for a group. The result is empty for an unknown group. Fails if the controller is not the
 /// leader.
-pub fn copies(controller: SocketAddr, group: &str) -> Result<Copies> {
+pub fn replica_state(controller: SocketAddr, group: &str) -> Result<ReplicaState> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]
     struct Body {
-        replicas_info_table: BTreeMap<String, Copies>,
+        replicas_info_table: BTreeMap<String, ReplicaState>,
     }
     let request = Request::new(Code::SyncState).with_body(serde_json::to_vec(&[group])?);
-    let mut body: Body = request.send(controller, PATIENCE)?.body()?;
+    let mut body: Body = request.send(controller, REQUEST_TIMEOUT)?.body()?;
     Ok(body.replicas_info_table.remove(group).unwrap_or_default())
 }
 
-/// Elects the broker that advertises `address` as master. It must be in the SyncStateSet.
+/// Elects the broker that advertises `address` as master. It must be in the `SyncStateSet`.
 pub fn elect(controller: SocketAddr, cluster: &str, group: &str, address: &str) -> Result<()> {
-    let known = copies(controller, group)?;
-    let replica = known.in_sync_replicas.iter().find(|replica| replica.broker_address == address);
-    let replica = replica.with_context(|| format!("{address} is not in sync: {known:?}"))?;
+    let state = replica_state(controller, group)?;
+    let replica = state.in_sync_replicas.iter().find(|replica| replica.broker_address == address);
+    let replica = replica.with_context(|| format!("{address} is not in sync: {state:?}"))?;
     let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis();
     let request = Request::new(Code::ElectMaster)
         .with("clusterName", cluster)
@@ -63,5 +63,5 @@ pub fn elect(controller: SocketAddr, cluster: &str, group: &str, address: &str) 
         .with("brokerId", replica.broker_id)
         .with("designateElect", true)
         .with("invokeTime", now);
-    request.send(controller, PATIENCE).map(drop)
+    request.send(controller, REQUEST_TIMEOUT).map(drop)
 }

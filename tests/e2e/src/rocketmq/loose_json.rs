@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_json_even_so_is_shown() {
+    fn the_error_quotes_invalid_json() {
         let error = read::<serde_json::Value>(b"<html>").unwrap_err();
         assert!(format!("{error:#}").contains("<html>"), "{error:#}");
     }

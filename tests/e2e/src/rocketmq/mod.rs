@@ -5,7 +5,7 @@
 //!   loose_json  parses the non-standard JSON of the responses
 //! cluster       queries the name servers for broker groups and masters, and waits for changes
 //!   topics      creates topics and consumer groups, and waits for their replication
-//! controllers   queries the SyncStateSet and requests elections (RocketMQ 5)
+//! controllers   queries the `SyncStateSet` and requests elections (RocketMQ 5)
 //! driver        controls the Java test client, which runs for a whole scenario
 //! ledger        compares acknowledged with readable messages, and measures gaps in sending
 //!   audit       drains a topic and compares, until nothing is missing or the timeout expires

@@ -18,20 +18,20 @@ use serde_json::{Value, json};
 use super::cluster::{Cluster, Group};
 use super::remoting::{Code, Request};
 
-const PAUSE: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Read and write permission.
 const PERMISSION: u32 = 6;
 
 /// A topic, consumer group or consumer offset that is written to the master and synced by its replicas.
 #[derive(Clone, Debug)]
-pub struct New {
+pub struct Metadata {
     name: String,
     request: Request,
     list: Code,
 }
 
-impl New {
+impl Metadata {
     /// A topic with this many queues per broker group.
     pub fn topic(name: &str, queues: u32) -> Self {
         let request = Request::new(Code::UpdateTopic)
@@ -47,7 +47,7 @@ impl New {
     }
 
     /// A consumer group.
-    pub fn consumers(name: &str) -> Self {
+    pub fn consumer_group(name: &str) -> Self {
         let config = json!({
             "groupName": name,
             "consumeEnable": true,
@@ -64,23 +64,23 @@ impl New {
     }
 
     /// A consumer offset in the first queue of a topic. The topic and the consumer group must exist.
-    pub fn position(topic: &str, consumers: &str) -> Self {
-        let request = Request::new(Code::UpdatePosition)
+    pub fn consumer_offset(topic: &str, consumers: &str) -> Self {
+        let request = Request::new(Code::UpdateConsumerOffset)
             .with("topic", topic)
             .with("consumerGroup", consumers)
             .with("queueId", 0)
             .with("commitOffset", 1);
-        Self { name: format!("{topic}@{consumers}"), request, list: Code::AllPositions }
+        Self { name: format!("{topic}@{consumers}"), request, list: Code::AllConsumerOffsets }
     }
 
     /// Sends the request to one broker, without waiting for replication.
     pub fn send(&self, cluster: &Cluster, broker: &str) -> Result<()> {
-        cluster.ask(broker, &self.request).map(drop)
+        cluster.request(broker, &self.request).map(drop)
     }
 
     /// Returns true if the master of a group has this entry.
-    pub fn is_there(&self, cluster: &Cluster, group: &str) -> Result<bool> {
-        let (_, leader) = led(cluster, group)?;
+    pub fn exists(&self, cluster: &Cluster, group: &str) -> Result<bool> {
+        let (_, leader) = group_and_leader(cluster, group)?;
         Ok(self.table(cluster, &leader)?.names.contains_key(&self.name))
     }
 }
@@ -89,48 +89,49 @@ impl New {
 /// topic routes.
 ///
 /// Wait for the brokers to register first: unregistered brokers are not checked.
-pub fn create(cluster: &Cluster, group: &str, new: &[New], timeout: Duration) -> Result<()> {
+pub fn create(cluster: &Cluster, group: &str, entries: &[Metadata], timeout: Duration) -> Result<()> {
     let begin = Instant::now();
     loop {
         // Write all entries before waiting, so that one sync replicates all of them.
-        let known: Vec<Result<()>> = new.iter().map(|new| new.is_known(cluster, group)).collect();
-        let Err(error) = known.into_iter().collect::<Result<()>>() else { return Ok(()) };
+        let results: Vec<Result<()>> =
+            entries.iter().map(|entries| entries.ensure_replicated(cluster, group)).collect();
+        let Err(error) = results.into_iter().collect::<Result<()>>() else { return Ok(()) };
         if begin.elapsed() > timeout {
-            let names: Vec<&str> = new.iter().map(|new| new.name.as_str()).collect();
+            let names: Vec<&str> = entries.iter().map(|entries| entries.name.as_str()).collect();
             let what = format!("{} not known to all of {group} after {timeout:?}", names.join(", "));
             return Err(error).context(what);
         }
-        thread::sleep(PAUSE);
+        thread::sleep(POLL_INTERVAL);
     }
 }
 
 /// Returns a topic's number of write queues on each broker of a group.
 pub fn queues(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
-    let (members, _) = led(cluster, group)?;
-    let of_member = |address: &String| {
-        let table: Table = cluster.ask(address, &Request::new(Code::AllTopics))?.body()?;
+    let (members, _) = group_and_leader(cluster, group)?;
+    let write_queues = |address: &String| {
+        let table: Table = cluster.request(address, &Request::new(Code::AllTopics))?.body()?;
         table.names.get(topic).and_then(|topic| topic["writeQueueNums"].as_u64()).context("a broker without the topic")
     };
-    members.members.values().map(of_member).collect()
+    members.members.values().map(write_queues).collect()
 }
 
-impl New {
+impl Metadata {
     /// Succeeds if every broker has synced a version of the master's table that contains the entry.
     ///
     /// Writes the entry to the master if it is missing there, which can also happen after a failover.
-    fn is_known(&self, cluster: &Cluster, group: &str) -> Result<()> {
-        let (members, leader) = led(cluster, group)?;
+    fn ensure_replicated(&self, cluster: &Cluster, group: &str) -> Result<()> {
+        let (members, leader) = group_and_leader(cluster, group)?;
         let mut table = self.table(cluster, &leader)?;
         if !table.names.contains_key(&self.name) {
-            cluster.ask(&leader, &self.request)?;
+            cluster.request(&leader, &self.request)?;
             table = self.table(cluster, &leader)?;
         }
         for address in members.members.values() {
-            let copy = self.table(cluster, address)?;
+            let replica = self.table(cluster, address)?;
             // The version of the offset table changes with every consumed message.
-            let is_latest = self.list == Code::AllPositions || copy.version == table.version;
-            let is_copied = copy.names.contains_key(&self.name) && is_latest;
-            ensure!(is_copied, "{address} has version {} of the leader's {}", copy.version, table.version);
+            let is_latest = self.list == Code::AllConsumerOffsets || replica.version == table.version;
+            let is_replicated = replica.names.contains_key(&self.name) && is_latest;
+            ensure!(is_replicated, "{address} has version {} of the leader's {}", replica.version, table.version);
         }
         if self.list == Code::AllTopics { self.is_routed(cluster, group) } else { Ok(()) }
     }
@@ -138,18 +139,18 @@ impl New {
     fn is_routed(&self, cluster: &Cluster, group: &str) -> Result<()> {
         for server in cluster.name_servers() {
             let groups = Cluster::route(*server, &self.name)?;
-            ensure!(groups.iter().any(|known| known == group), "{server} has no route to {} on {group}", self.name);
+            ensure!(groups.iter().any(|routed| routed == group), "{server} has no route to {} on {group}", self.name);
         }
         Ok(())
     }
 
     fn table(&self, cluster: &Cluster, address: &str) -> Result<Table> {
-        cluster.ask(address, &Request::new(self.list))?.body()
+        cluster.request(address, &Request::new(self.list))?.body()
     }
 }
 
 /// Returns a group and its master's address, according to the first name server.
-fn led(cluster: &Cluster, group: &str) -> Result<(Group, String)> {
+fn group_and_leader(cluster: &Cluster, group: &str) -> Result<(Group, String)> {
     let server = *cluster.name_servers().first().context("there is no name server")?;
     let members = Cluster::view(server)?.group(group);
     let leader = members.leader().with_context(|| format!("{group} has no leader"))?.to_owned();

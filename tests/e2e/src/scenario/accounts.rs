@@ -7,18 +7,18 @@ use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Map, Value, json};
 
 use super::authority::{self, Authority};
-use super::clients::{From, Printed};
-use super::stage::{GROUP, Stage, boot, message_is_read};
-use super::{Extent, FIVE, Scenario, faults, store_emptied, topics};
-use crate::kubelet::pods::View;
+use super::clients::{Location, SampleRun};
+use super::harness::{GROUP, Harness, boot, smoke_test_passes};
+use super::{Extent, ROCKETMQ_5, Scenario, faults, store_emptied, topics};
+use crate::kubelet::pods::PodSnapshot;
+use crate::parallel;
 use crate::process::{output, wait_for};
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::rocketmq::loose_json;
 use crate::rocketmq::remoting::{Code, Request};
-use crate::together;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -26,10 +26,10 @@ pub const SCENARIO: Scenario = Scenario {
     about: "ACL over TLS: a valid user produces and consumes; a wrong password, a topic without a rule, anonymous \
             access and plaintext are rejected; a certificate is renewed",
     extent: Extent::All,
-    tools: &[FIVE, Tool::Clients],
-    run: |stage, measured| {
-        let (release, _) = sign_in(stage, measured)?;
-        stage.end(&release)
+    tools: &[ROCKETMQ_5, Tool::Clients],
+    run: |harness, measured| {
+        let (release, _) = install_and_check_access(harness, measured)?;
+        harness.delete_release(&release)
     },
 };
 
@@ -37,12 +37,12 @@ pub const CHANGED: Scenario = Scenario {
     name: "accounts-changed",
     about: "`accounts`, then on a master whose store was emptied, and after the ACL changes of docs/accounts.md",
     extent: Extent::All,
-    run: |stage, measured| {
-        let (release, authority) = sign_in(stage, measured)?;
-        message_is_read(&release)?;
-        emptied(&release, &authority)?;
-        changed(&release, &authority)?;
-        stage.end(&release)
+    run: |harness, measured| {
+        let (release, authority) = install_and_check_access(harness, measured)?;
+        smoke_test_passes(&release)?;
+        check_empty_store(&release, &authority)?;
+        check_acl_changes(&release, &authority)?;
+        harness.delete_release(&release)
     },
     ..SCENARIO
 };
@@ -50,16 +50,20 @@ pub const CHANGED: Scenario = Scenario {
 /// The topic that has an ACL rule in examples/accounts.yaml.
 pub(super) const TOPIC: &str = "orders";
 pub(super) const CERTIFICATE: &str = "rocketmq-tls";
-const KNOWN: Duration = Duration::from_mins(1);
+const TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The name and password in the Secret `rocketmq-admin`.
 pub(super) const ADMIN: [&str; 2] = ["admin", "R00t-of:all%evil"];
 
 /// Boots a cluster with the Secrets that examples/accounts.yaml needs: passwords and a certificate.
-pub(super) fn install(stage: &mut Stage, arguments: &[&str], measured: &mut Measured) -> Result<(Release, Authority)> {
-    stage.spend()?;
-    let release = Release::prepared(&stage.world, "mq", arguments, |_| Ok(()))?;
-    let authority = Authority::new(&stage.world.scratch, "company")?;
+pub(super) fn install(
+    harness: &mut Harness,
+    arguments: &[&str],
+    measured: &mut Measurements,
+) -> Result<(Release, Authority)> {
+    harness.delete_shared_cluster()?;
+    let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
+    let authority = Authority::new(&harness.testbed.scratch, "company")?;
     for (name, data) in [
         ("rocketmq-admin", json!({"username": ADMIN[0], "password": ADMIN[1]})),
         ("orders-account", json!({"password": "0rders"})),
@@ -67,37 +71,40 @@ pub(super) fn install(stage: &mut Stage, arguments: &[&str], measured: &mut Meas
     ] {
         release.add_secret(name, &data)?;
     }
-    Assertion::ApiServer.holds_if(release.apply(&release.objects))?;
+    Assertion::ApiServer.attribute(release.apply(&release.objects))?;
     boot(&release, measured)?;
     Ok((release, authority))
 }
 
 /// Installs the example, and checks that valid clients succeed and invalid ones are rejected.
-pub(super) fn sign_in(stage: &mut Stage, measured: &mut Measured) -> Result<(Release, Authority)> {
-    let (release, authority) = install(stage, &["-f", "examples/accounts.yaml"], measured)?;
+pub(super) fn install_and_check_access(
+    harness: &mut Harness,
+    measured: &mut Measurements,
+) -> Result<(Release, Authority)> {
+    let (release, authority) = install(harness, &["-f", "examples/accounts.yaml"], measured)?;
     let certificate = certificate(&release)?;
-    topics::made(&release)?;
-    arrive(&release, &authority, "orders-first", "0rders")?;
-    let printed = |secret_key| Printed { run: "orders-refused", ..printed(&release, &authority, "", secret_key) };
-    let refused =
-        printed("0rder").is_refused("java", TOPIC).and_then(|()| printed("0rders").is_refused("java", "payments"));
-    Assertion::Accounts.holds_if(refused.and_then(|()| printed("0rder").is_refused("java-grpc", TOPIC)))?;
-    Assertion::Accounts.holds_if(nobody_is_let_in(&release))?;
-    Assertion::NetworkPolicy.holds_if(strangers_reach_clients_ports(&release))?;
-    let foreign = Authority::new(&stage.world.scratch, "foreign")?;
-    let fooled = Printed { run: "fooled", authority: Some(&foreign), ..printed("0rders") };
-    let refused = together::each(["java", "python"], |language| fooled.is_refused(language, TOPIC));
-    Assertion::Tls.holds_if(refused.map(drop))?;
-    Assertion::Tls.holds_if(renewed(&release, &authority.sign(&certificate)?))?;
-    arrive(&release, &authority, "orders-renewed", "0rders")?;
-    Assertion::PositionsKept.holds_if(positions_are_copied(&release))?;
+    topics::await_created(&release)?;
+    run_clients(&release, &authority, "orders-first", "0rders")?;
+    let samples = |secret_key| SampleRun { run: "orders-refused", ..samples(&release, &authority, "", secret_key) };
+    let rejected =
+        samples("0rder").is_rejected("java", TOPIC).and_then(|()| samples("0rders").is_rejected("java", "payments"));
+    Assertion::Accounts.attribute(rejected.and_then(|()| samples("0rder").is_rejected("java-grpc", TOPIC)))?;
+    Assertion::Accounts.attribute(anonymous_is_rejected(&release))?;
+    Assertion::NetworkPolicy.attribute(only_client_ports_are_open(&release))?;
+    let other_ca = Authority::new(&harness.testbed.scratch, "foreign")?;
+    let wrong_ca = SampleRun { run: "fooled", authority: Some(&other_ca), ..samples("0rders") };
+    let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.is_rejected(language, TOPIC));
+    Assertion::Tls.attribute(rejected.map(drop))?;
+    Assertion::Tls.attribute(check_renewal(&release, &authority.sign(&certificate)?))?;
+    run_clients(&release, &authority, "orders-renewed", "0rders")?;
+    Assertion::PositionsKept.attribute(await_offset_replication(&release))?;
     Ok((release, authority))
 }
 
 /// Waits until every broker has persisted the same consumer offsets for the topic.
-fn positions_are_copied(release: &Release) -> Result<()> {
-    wait_for("the same positions on every broker", KNOWN, || {
-        let tables = release.pods("broker").into_iter().map(|pod| positions(&pod.view()));
+fn await_offset_replication(release: &Release) -> Result<()> {
+    wait_for("the same positions on every broker", TIMEOUT, || {
+        let tables = release.pods("broker").into_iter().map(|pod| consumer_offsets(&pod.snapshot()));
         let tables = tables.collect::<Result<Vec<_>>>()?;
         let first = tables.first().filter(|table| !table.is_empty());
         Ok(first.filter(|first| tables.iter().all(|table| table == *first)).map(drop))
@@ -105,13 +112,13 @@ fn positions_are_copied(release: &Release) -> Result<()> {
 }
 
 /// Returns the consumer offsets for the topic from a broker's store.
-fn positions(broker: &View) -> Result<Map<String, Value>> {
+fn consumer_offsets(broker: &PodSnapshot) -> Result<Map<String, Value>> {
     let store = broker.volumes.get("store").context("a broker without a store")?;
     let file = std::fs::read(store.join("config/consumerOffset.json")).unwrap_or_default();
-    let mut known = loose_json::read::<Value>(&file).unwrap_or_default();
-    let mut positions = known["offsetTable"].as_object_mut().map(std::mem::take).unwrap_or_default();
-    positions.retain(|name, _| name.starts_with(TOPIC));
-    Ok(positions)
+    let mut table = loose_json::read::<Value>(&file).unwrap_or_default();
+    let mut consumer_offsets = table["offsetTable"].as_object_mut().map(std::mem::take).unwrap_or_default();
+    consumer_offsets.retain(|name, _| name.starts_with(TOPIC));
+    Ok(consumer_offsets)
 }
 
 /// Returns the `Certificate` that `rmq` renders for cert-manager.
@@ -120,25 +127,25 @@ pub(super) fn certificate(release: &Release) -> Result<Value> {
     objects.into_iter().find(|object| object["kind"] == "Certificate").context("no Certificate")
 }
 
-pub(super) fn printed<'a>(
+pub(super) fn samples<'a>(
     release: &'a Release,
     authority: &'a Authority,
     run: &'static str,
     secret_key: &'static str,
-) -> Printed<'a> {
+) -> SampleRun<'a> {
     let account = Some(("orders", secret_key));
-    Printed { release, example: "accounts", hosts: String::new(), run, account, authority: Some(authority) }
+    SampleRun { release, example: "accounts", hosts: String::new(), run, account, authority: Some(authority) }
 }
 
-fn arrive(release: &Release, authority: &Authority, run: &'static str, secret_key: &'static str) -> Result<()> {
+fn run_clients(release: &Release, authority: &Authority, run: &'static str, secret_key: &'static str) -> Result<()> {
     let languages = ["java", "java-grpc", "python"];
-    let printed = printed(release, authority, run, secret_key);
-    let arrived = together::each(languages, |language| printed.arrives(language, From::OtherNamespace, TOPIC));
-    Assertion::InsideSends.holds_if(arrived.map(drop))
+    let samples = samples(release, authority, run, secret_key);
+    let results = parallel::try_map(languages, |language| samples.succeeds(language, Location::OtherNamespace, TOPIC));
+    Assertion::InsideSends.attribute(results.map(drop))
 }
 
 /// Checks that the master rejects the harness's own unauthenticated request.
-fn nobody_is_let_in(release: &Release) -> Result<()> {
+fn anonymous_is_rejected(release: &Release) -> Result<()> {
     let (leader, _) = faults::leader(release, GROUP)?;
     match release.cluster(|cluster| cluster.runtime(&leader)) {
         Ok(_) => bail!("{leader} answers who has no account"),
@@ -147,15 +154,15 @@ fn nobody_is_let_in(release: &Release) -> Result<()> {
 }
 
 /// Checks that NetworkPolicies expose only client ports. Name servers, controllers and replication have no ACL.
-fn strangers_reach_clients_ports(release: &Release) -> Result<()> {
-    let stranger = release.world.network.add_pod("stranger")?;
+fn only_client_ports_are_open(release: &Release) -> Result<()> {
+    let outsider = release.testbed.network.add_pod("stranger")?;
     for (component, port, is_open) in
         [("broker", 10911, true), ("broker", 10912, false), ("controller", 9878, false), ("namesrv", 9876, true)]
     {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
-        let address = SocketAddr::new(pod.view().address.context("a Pod without an address")?.into(), port);
-        let answer = stranger.inside(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
-        ensure!(answer.is_ok() == is_open, "a stranger who dials {port} of {}: {answer:?}", pod.name);
+        let address = SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port);
+        let response = outsider.in_namespace(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
+        ensure!(response.is_ok() == is_open, "a stranger who dials {port} of {}: {response:?}", pod.name);
     }
     Ok(())
 }
@@ -164,58 +171,59 @@ fn strangers_reach_clients_ports(release: &Release) -> Result<()> {
 const SERVERS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
 /// Writes a new certificate into the Secret volumes, as the kubelet would.
-pub(super) fn deliver(release: &Release, data: &Value) -> Result<()> {
+pub(super) fn install_certificate(release: &Release, data: &Value) -> Result<()> {
     for pod in ["broker", "namesrv", "proxy"].iter().flat_map(|component| release.pods(component)) {
-        let folder = pod.view().volumes.get("certificate").cloned().context("a server without a certificate")?;
+        let dir = pod.snapshot().volumes.get("certificate").cloned().context("a server without a certificate")?;
         for name in ["tls.crt", "tls.key"] {
-            std::fs::write(folder.join(name), data[name].as_str().unwrap_or_default())?;
+            std::fs::write(dir.join(name), data[name].as_str().unwrap_or_default())?;
         }
     }
     Ok(())
 }
 
 /// Checks that plaintext is rejected, installs a new certificate, and waits until every server presents it.
-fn renewed(release: &Release, data: &Value) -> Result<()> {
-    let client = release.world.network.add_pod("renewal")?;
+fn check_renewal(release: &Release, data: &Value) -> Result<()> {
+    let client = release.testbed.network.add_pod("renewal")?;
     let addresses = SERVERS.map(|(component, port)| {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
-        Ok(SocketAddr::new(pod.view().address.context("a Pod without an address")?.into(), port))
+        Ok(SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port))
     });
     let addresses = addresses.into_iter().collect::<Result<Vec<_>>>()?;
     for address in &addresses {
-        let answer = client.inside(|| Request::new(Code::ClusterInfo).in_the_open(*address, Duration::from_secs(3)))?;
-        ensure!(matches!(answer, Ok(None)), "{address} does not hang up on who comes without TLS: {answer:?}");
+        let response =
+            client.in_namespace(|| Request::new(Code::ClusterInfo).send_plaintext(*address, Duration::from_secs(3)))?;
+        ensure!(matches!(response, Ok(None)), "{address} does not hang up on who comes without TLS: {response:?}");
     }
-    deliver(release, data)?;
+    install_certificate(release, data)?;
     let expected = data["tls.crt"].as_str().unwrap_or_default();
     for address in addresses {
-        wait_for(&format!("renewed certificate at {address}"), KNOWN, || {
-            let shown = client.inside(|| authority::shown(address))?;
-            Ok(shown.is_ok_and(|shown| shown == expected).then_some(()))
+        wait_for(&format!("renewed certificate at {address}"), TIMEOUT, || {
+            let presented = client.in_namespace(|| authority::presented_certificate(address))?;
+            Ok(presented.is_ok_and(|presented| presented == expected).then_some(()))
         })?;
     }
     Ok(())
 }
 
 /// Runs a command in the toolbox Pod, and retries until it reports success.
-fn toolbox(release: &Release, command: &str) -> Result<String> {
-    wait_for("toolbox in which mqadmin works", KNOWN, || {
-        let inside = release.pods("toolbox").first().and_then(|pod| pod.view().inside);
+fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
+    wait_for("toolbox in which mqadmin works", TIMEOUT, || {
+        let handle = release.pods("toolbox").first().and_then(|pod| pod.snapshot().exec_handle);
         let line: Vec<String> = command.split(' ').map(str::to_owned).collect();
-        let Some(mut command) = inside.and_then(|inside| inside.exec(&line)) else { return Ok(None) };
-        let said = String::from_utf8_lossy(&output(&mut command)?).into_owned();
-        Ok(said.contains("success").then_some(said))
+        let Some(mut command) = handle.and_then(|handle| handle.exec(&line)) else { return Ok(None) };
+        let printed = String::from_utf8_lossy(&output(&mut command)?).into_owned();
+        Ok(printed.contains("success").then_some(printed))
     })
 }
 
 /// ACL users are not replicated, so a broker with an empty store must create them itself.
-fn emptied(release: &Release, authority: &Authority) -> Result<()> {
+fn check_empty_store(release: &Release, authority: &Authority) -> Result<()> {
     let pod = faults::kill_leader(release, GROUP)?;
-    let store = pod.view().volumes.get("store").cloned().context("a broker without a store")?;
-    store_emptied::empty(&store)?;
-    say(&format!("the store of {} is empty", pod.name));
-    pod.release();
-    faults::whole(release, GROUP, 3)?;
+    let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    store_emptied::empty_directory(&store)?;
+    log_progress(&format!("the store of {} is empty", pod.name));
+    pod.allow_restart();
+    faults::await_healthy(release, GROUP, 3)?;
     // Topics are synced separately from messages, every ten seconds. A broker that is elected earlier has none.
     std::thread::sleep(Duration::from_secs(25));
     let mut others = Vec::new();
@@ -224,26 +232,27 @@ fn emptied(release: &Release, authority: &Authority) -> Result<()> {
         others.push(faults::kill_leader(release, GROUP)?);
         if others.len() == 1 {
             // Only an in-sync replica can be elected.
-            faults::whole(release, GROUP, 2)?;
+            faults::await_healthy(release, GROUP, 2)?;
         }
     }
     for other in &others {
-        other.release();
+        other.allow_restart();
     }
-    faults::whole(release, GROUP, 3)?;
-    arrive(release, authority, "orders-second", "0rders")
+    faults::await_healthy(release, GROUP, 3)?;
+    run_clients(release, authority, "orders-second", "0rders")
 }
 
 /// Runs the commands from docs/accounts.md that change rules and passwords.
-fn changed(release: &Release, authority: &Authority) -> Result<()> {
-    let page = std::fs::read_to_string(release.world.tools.project.join("docs/accounts.md"))?;
+fn check_acl_changes(release: &Release, authority: &Authority) -> Result<()> {
+    let page = std::fs::read_to_string(release.testbed.tools.project.join("docs/accounts.md"))?;
     let (_, block) =
         page.split_once("<!-- runs: rules -->\n```sh\n").context("no such commands in docs/accounts.md")?;
     let (block, _) = block.split_once("```").context("no end of the commands")?;
     for line in block.lines() {
-        toolbox(release, line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?.1)?;
+        run_in_toolbox(release, line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?.1)?;
     }
-    let refused = Printed { run: "orders-old", ..printed(release, authority, "", "0rders") }.is_refused("java", TOPIC);
-    Assertion::Accounts.holds_if(refused)?;
-    arrive(release, authority, "orders-third", "NEW-PASSWORD")
+    let rejected =
+        SampleRun { run: "orders-old", ..samples(release, authority, "", "0rders") }.is_rejected("java", TOPIC);
+    Assertion::Accounts.attribute(rejected)?;
+    run_clients(release, authority, "orders-third", "NEW-PASSWORD")
 }

@@ -5,18 +5,18 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage, message_is_read};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario};
-use crate::progress::say;
+use super::harness::{GROUP, Harness, smoke_test_passes};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario};
+use crate::progress::log_progress;
 use crate::release::Release;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 /// Brokers persist consumer offsets every 5 s.
-const WRITTEN: Duration = Duration::from_secs(6);
+const OFFSET_FLUSH: Duration = Duration::from_secs(6);
 
 /// A partially written message must not block later ones. Not every kill interrupts a write, so the kill is repeated.
-const TIMES: usize = 2;
+const ROUNDS: usize = 2;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "all-killed",
@@ -26,8 +26,10 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-pub const WITH_CONTROLLERS: Scenario = SCENARIO
-    .with_controllers("all-five-killed", "controller mode on 5.5.0: kill -9 of all brokers, name servers and controllers at once");
+pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
+    "all-five-killed",
+    "controller mode on 5.5.0: kill -9 of all brokers, name servers and controllers at once",
+);
 
 /// Only a new cluster is in its first epoch, so no earlier epoch gives the master and its replicas a common truncation
 /// point.
@@ -36,37 +38,37 @@ pub const NEW: Scenario = Scenario {
     about: "controller mode on 5.5.0: kill -9 of all servers of a new cluster; the master returns and replication \
             resumes",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run: new,
 };
 
-fn new(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.own("new", &[], measured)?;
-    message_is_read(&release)?;
+fn new(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.install_dedicated("new", &[], measured)?;
+    smoke_test_passes(&release)?;
     kill_everything(&release);
-    faults::whole(&release, GROUP, 3)?;
-    message_is_read(&release)?;
-    stage.end(&release)
+    faults::await_healthy(&release, GROUP, 3)?;
+    smoke_test_passes(&release)?;
+    harness.delete_release(&release)
 }
 
 fn kill_everything(release: &Release) {
-    say("kill -9 of everything");
-    for part in ["broker", "namesrv", "controller"] {
-        release.pods(part).iter().for_each(|pod| pod.kill());
+    log_progress("kill -9 of everything");
+    for component in ["broker", "namesrv", "controller"] {
+        release.pods(component).iter().for_each(|pod| pod.kill());
     }
 }
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    std::thread::sleep(WRITTEN);
-    for _ in 0..TIMES {
-        traffic.fault("kill -9 of everything")?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    std::thread::sleep(OFFSET_FLUSH);
+    for _ in 0..ROUNDS {
+        traffic.record_fault("kill -9 of everything")?;
         kill_everything(release);
-        traffic.flows()?;
-        faults::whole(release, GROUP, 3)?;
+        traffic.await_progress()?;
+        faults::await_healthy(release, GROUP, 3)?;
     }
-    traffic.settle(measured)
+    traffic.verify(measured)
 }

@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use crate::process::{filtered, output};
+use crate::process::{output, output_with_stdin};
 use crate::sandbox::Scratch;
 
 /// A CA, whose key and certificate are in this directory.
@@ -17,8 +17,8 @@ pub struct Authority(PathBuf);
 impl Authority {
     /// Creates a self-signed CA.
     pub fn new(scratch: &Scratch, name: &str) -> Result<Self> {
-        let folder = scratch.folder(&format!("authorities/{name}"))?;
-        let authority = Self(folder);
+        let dir = scratch.dir(&format!("authorities/{name}"))?;
+        let authority = Self(dir);
         authority.request("authority", &["-subj", &format!("/CN={name}")])?;
         Ok(authority)
     }
@@ -54,11 +54,11 @@ impl Authority {
 }
 
 /// Returns the certificate that a server presents, in PEM format.
-pub fn shown(address: SocketAddr) -> Result<String> {
+pub fn presented_certificate(address: SocketAddr) -> Result<String> {
     let mut client = Command::new("timeout");
     client.args(["5", "openssl", "s_client", "-connect", &address.to_string()]);
-    let said = String::from_utf8(filtered(&mut client, "")?)?;
-    let (_, rest) = said.split_once("-----BEGIN").with_context(|| format!("{address} shows no certificate"))?;
+    let printed = String::from_utf8(output_with_stdin(&mut client, "")?)?;
+    let (_, rest) = printed.split_once("-----BEGIN").with_context(|| format!("{address} shows no certificate"))?;
     let (body, _) = rest.split_once("-----END").context("half a certificate")?;
     Ok(format!("-----BEGIN{body}-----END CERTIFICATE-----\n"))
 }

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::stage::{GROUP, Stage, message_is_read};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness, smoke_test_passes};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario, placement, topics};
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit;
 
 const MESSAGES: u32 = 1_000;
@@ -22,20 +22,20 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    placement::pinned(release)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    placement::check_pinning(release)?;
     // These brokers do not support topic types. The topics are replicated while the messages are sent.
-    let with_topics = release.changed(&["--set-json", r#"topics=[{"name":"orders"}],groups=[{"name":"workers"}]"#])?;
-    let traffic = Traffic::connect(release, GROUP, &From::Inside)?;
+    let with_topics = release.upgrade(&["--set-json", r#"topics=[{"name":"orders"}],groups=[{"name":"workers"}]"#])?;
+    let traffic = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
     Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGES), || {
-        format!("{} of {MESSAGES} were acknowledged; met: {}", sent.acknowledged, sent.errors_text())
+        format!("{} of {MESSAGES} were acknowledged; met: {}", sent.acknowledged, sent.summary())
     })?;
     let audit = audit(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(30))?;
-    measured.note_account(&audit.account);
-    Assertion::NothingLost.check(audit.account.lost.is_empty(), || audit.account.lost_text())?;
-    topics::made(&with_topics)?;
-    message_is_read(release)
+    measured.record_reconciliation(&audit.reconciliation);
+    Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
+    topics::await_created(&with_topics)?;
+    smoke_test_passes(release)
 }

@@ -3,10 +3,10 @@
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage, message_is_read};
+use super::harness::{GROUP, Harness, smoke_test_passes};
 use super::{Extent, Scenario};
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "brokers-gone",
@@ -16,20 +16,20 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
     let brokers = release.pods("broker");
     for pod in &brokers {
-        pod.hold();
+        pod.block_restart();
         pod.kill();
     }
     let (succeeded, log) = release.smoke_test(&["--set", "smokeTest.timeout=20"])?;
     for pod in &brokers {
-        pod.release();
+        pod.allow_restart();
     }
     Assertion::SmokeTest.check(!succeeded, || format!("it succeeded without a broker: {log}"))?;
     Assertion::SmokeTest
         .check(log.contains("FAILED: no message was taken"), || format!("it does not say why: {log}"))?;
-    faults::whole(release, GROUP, 3)?;
-    message_is_read(release)
+    faults::await_healthy(release, GROUP, 3)?;
+    smoke_test_passes(release)
 }

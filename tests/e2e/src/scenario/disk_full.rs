@@ -8,20 +8,20 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use serde_json::json;
 
-use super::stage::{GROUP, Stage, boot_groups};
+use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::Traffic;
-use super::{Extent, FIVE, Scenario, message_kinds};
+use super::{Extent, ROCKETMQ_5, Scenario, message_kinds};
 use crate::process::{output, wait_for};
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-full",
     about: "one broker on 5.5.0 with a disk at 93 %: it rejects new messages, and delivers every timer message \
             afterwards",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
@@ -37,31 +37,31 @@ const DISK_CHECK: Duration = Duration::from_mins(2);
 /// Every pending timer message becomes due in this time.
 const OUTAGE: Duration = Duration::from_secs(10);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
     // A tmpfs is a separate file system, so filling it affects nothing else.
     let volume = json!({"name": "store", "emptyDir": {"medium": "Memory", "sizeLimit": "512Mi"}});
     let patch = json!({"spec": {"template": {"spec": {"volumes": [volume]}}}});
     let patches =
         format!("patches={}", json!([{"target": {"kind": "StatefulSet", "name": GROUP}, "strategic": patch}]));
-    let release = Release::install(&stage.world, "disk-full", &["--set", VALUES, "--set-json", &patches])?;
-    boot_groups(&release, &[GROUP], 1, measured)?;
+    let release = Release::install(&harness.testbed, "disk-full", &["--set", VALUES, "--set-json", &patches])?;
+    await_groups(&release, &[GROUP], 1, measured)?;
     let clients = message_kinds::start(&release, &["timer", "delayed"])?;
     thread::sleep(OUTAGE);
 
-    let volumes = release.pod(&format!("{GROUP}-0"))?.view().volumes;
+    let volumes = release.pod(&format!("{GROUP}-0"))?.snapshot().volumes;
     let store = volumes.get("store").context("a broker without a store")?;
     let filler = store.join("filler");
-    say(&format!("the disk is filled to {FULL_PERCENT} %"));
+    log_progress(&format!("the disk is filled to {FULL_PERCENT} %"));
     output(Command::new("fallocate").args(["-l", &bytes_until_full(store)?.to_string()]).arg(&filler))?;
     wait_for("rejected message", DISK_CHECK, || Ok((!is_writable(&clients)?).then_some(())))?;
     thread::sleep(OUTAGE);
-    say("the disk has room again");
+    log_progress("the disk has room again");
     std::fs::remove_file(&filler)?;
     wait_for("acknowledged message", DISK_CHECK, || Ok(is_writable(&clients)?.then_some(())))?;
 
     message_kinds::finish(&clients, Duration::from_secs(30), measured)?;
-    stage.end(&release)
+    harness.delete_release(&release)
 }
 
 fn is_writable(clients: &Traffic) -> Result<bool> {

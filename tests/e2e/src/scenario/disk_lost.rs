@@ -5,52 +5,52 @@ use std::fs;
 use anyhow::{Context, Result};
 
 use super::guide::Guide;
-use super::stage::{GROUP, Stage, boot};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::harness::{GROUP, Harness, boot};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::manifest::small_values;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
     about: "docs/guides/disk.md under load: a broker resyncs onto a new disk, and then takes over as master",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const PAGE: &str = "docs/guides/disk.md";
 /// The broker whose disk the guide replaces.
-const LOST: &str = "rocketmq-broker-1";
+const FAILED_BROKER: &str = "rocketmq-broker-1";
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let guide = Guide::open(&stage.world, PAGE)?;
-    let release = guide.start(&fs::read_to_string(small_values(&stage.world.tools))?)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let guide = Guide::open(&harness.testbed, PAGE)?;
+    let release = guide.start(&fs::read_to_string(small_values(&harness.testbed.tools))?)?;
     boot(&release, measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    let broker = release.pod(LOST)?;
-    traffic.fault(&format!("{LOST} loses its disk"))?;
-    broker.hold();
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    let broker = release.pod(FAILED_BROKER)?;
+    traffic.record_fault(&format!("{FAILED_BROKER} loses its disk"))?;
+    broker.block_restart();
     broker.kill();
-    traffic.flows()?;
-    fs::remove_dir_all(broker.view().volumes.get("store").context("a broker without a store")?)?;
-    traffic.fault(&format!("{LOST} gets a new disk"))?;
-    guide.follow(&["anew", "over"])?;
-    traffic.fault("the two others end, one after the other")?;
+    traffic.await_progress()?;
+    fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
+    traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;
+    guide.run_steps(&["anew", "over"])?;
+    traffic.record_fault("the two others end, one after the other")?;
     let mut others = vec![faults::kill_leader(&release, GROUP)?];
-    if faults::leader(&release, GROUP)?.1.name != LOST {
-        traffic.flows()?;
+    if faults::leader(&release, GROUP)?.1.name != FAILED_BROKER {
+        traffic.await_progress()?;
         others.push(faults::kill_leader(&release, GROUP)?);
     }
     for broker in others {
-        broker.release();
+        broker.allow_restart();
     }
     // All acknowledged messages are now read from the resynced broker.
-    faults::whole(&release, GROUP, 3)?;
-    traffic.flows()?;
-    traffic.settle(measured)?;
-    stage.end(&release)
+    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.await_progress()?;
+    traffic.verify(measured)?;
+    harness.delete_release(&release)
 }

@@ -7,51 +7,51 @@ use std::path::PathBuf;
 use anyhow::Result;
 
 use super::guide::Guide;
-use super::stage::{GROUP, Stage, boot};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::harness::{GROUP, Harness, boot};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::manifest::small_values;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disks-grown",
     about: "docs/guides/grow-volume.md under load: PVCs expand without a broker restart; then each broker gets a new \
             PVC",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const PAGE: &str = "docs/guides/grow-volume.md";
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let guide = Guide::open(&stage.world, PAGE)?;
-    let values = fs::read_to_string(small_values(&stage.world.tools))?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let guide = Guide::open(&harness.testbed, PAGE)?;
+    let values = fs::read_to_string(small_values(&harness.testbed.tools))?;
     let release = guide.start(&values)?;
     boot(&release, measured)?;
-    let (lives, old) = (faults::lives(&release), disks(&release));
-    let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    traffic.fault("the disks grow")?;
-    guide.write(&values.replacen("broker:\n", &guide.desk.block(PAGE, "step: size")?, 1))?;
-    guide.follow(&["grow", "over"])?;
-    traffic.flows()?;
-    faults::live_on(&release, &lives)?;
-    traffic.fault("each broker gets a new disk")?;
-    guide.follow(&["anew", "over"])?;
+    let (instances, old) = (faults::pod_instances(&release), disks(&release));
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    traffic.record_fault("the disks grow")?;
+    guide.write_values(&values.replacen("broker:\n", &guide.shell.block(PAGE, "step: size")?, 1))?;
+    guide.run_steps(&["grow", "over"])?;
+    traffic.await_progress()?;
+    faults::ensure_no_restart(&release, &instances)?;
+    traffic.record_fault("each broker gets a new disk")?;
+    guide.run_steps(&["anew", "over"])?;
     let new = disks(&release);
     let is_new = new.len() == 3 && new.is_disjoint(&old);
     Assertion::Commands.check(is_new, || format!("the disks were {old:?} and are {new:?}"))?;
-    traffic.flows()?;
-    faults::whole(&release, GROUP, 3)?;
-    traffic.settle(measured)?;
-    stage.end(&release)
+    traffic.await_progress()?;
+    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.verify(measured)?;
+    harness.delete_release(&release)
 }
 
 fn disks(release: &Release) -> BTreeSet<PathBuf> {
-    release.pods("broker").iter().filter_map(|pod| pod.view().volumes.get("store").cloned()).collect()
+    release.pods("broker").iter().filter_map(|pod| pod.snapshot().volumes.get("store").cloned()).collect()
 }

@@ -6,175 +6,179 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 use serde_json::{Value, json};
 
-use super::controllers::known;
-use crate::kubelet::pods::{Ended, Entry};
+use super::controllers::group_state;
+use crate::kubelet::pods::{PodHandle, Termination};
 use crate::process::{output, wait_for};
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::{Measured, Seconds, Stop};
+use crate::report::measured::{Measurements, Seconds, Stop};
 
 /// An election takes 6 to 10 s. A two-core machine gets more time.
-const ELECTION: Duration = Duration::from_mins(1);
+const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The time for a restarted broker to register with every name server. A name server has a new address after a node
 /// failure, and a broker reconnects only after the old connection has been idle for 120 s.
-const RETURN: Duration = Duration::from_mins(3);
+const REJOIN_TIMEOUT: Duration = Duration::from_mins(3);
 
 /// Returns the advertised address and the Pod of the master.
-pub fn leader(release: &Release, group: &str) -> Result<(String, Arc<Entry>)> {
-    let found = release.cluster(|cluster| cluster.wait_for_leader(group, None, ELECTION));
-    let leader = Assertion::OneLeader.holds_if(found)?;
+pub fn leader(release: &Release, group: &str) -> Result<(String, Arc<PodHandle>)> {
+    let outcome = release.cluster(|cluster| cluster.wait_for_leader(group, None, ELECTION_TIMEOUT));
+    let leader = Assertion::OneLeader.attribute(outcome)?;
     let pod = release.pod_at(&leader)?;
     Ok((leader, pod))
 }
 
 /// Waits until a broker other than `former` is master.
-pub fn other_leader(release: &Release, group: &str, former: &str) -> Result<String> {
-    let found = release.cluster(|cluster| cluster.wait_for_leader(group, Some(former), ELECTION));
-    let leader = Assertion::OneLeader.holds_if(found)?;
-    say(&format!("{leader} leads after {former}"));
+pub fn await_failover(release: &Release, group: &str, former: &str) -> Result<String> {
+    let outcome = release.cluster(|cluster| cluster.wait_for_leader(group, Some(former), ELECTION_TIMEOUT));
+    let leader = Assertion::OneLeader.attribute(outcome)?;
+    log_progress(&format!("{leader} leads after {former}"));
     Ok(leader)
 }
 
 /// Kills the master and waits for the failover. The Pod stays down until [`PodHandle::allow_restart`].
-pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<Entry>> {
+pub fn kill_leader(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
     let (leader, pod) = self::leader(release, group)?;
-    say(&format!("kill -9 {}", pod.name));
-    pod.hold();
+    log_progress(&format!("kill -9 {}", pod.name));
+    pod.block_restart();
     pod.kill();
-    other_leader(release, group, &leader)?;
+    await_failover(release, group, &leader)?;
     Ok(pod)
 }
 
 /// Waits until `members` brokers are registered, one of them is master, and, in controller mode, all are in sync.
-pub fn whole(release: &Release, group: &str, members: usize) -> Result<()> {
-    let found = release.cluster(|cluster| cluster.wait_for_members(group, members, RETURN));
-    Assertion::OneLeader.holds_if(found)?;
+pub fn await_healthy(release: &Release, group: &str, members: usize) -> Result<()> {
+    let outcome = release.cluster(|cluster| cluster.wait_for_members(group, members, REJOIN_TIMEOUT));
+    Assertion::OneLeader.attribute(outcome)?;
     if release.pods("controller").is_empty() {
         return Ok(());
     }
-    let in_sync = wait_for("members in sync", RETURN, || {
-        let group = known(release, group).unwrap_or_default();
+    let in_sync = wait_for("members in sync", REJOIN_TIMEOUT, || {
+        let group = group_state(release, group).unwrap_or_default();
         Ok((group.in_sync_replicas.len() >= members).then_some(()))
     });
-    Assertion::OneLeader.holds_if(in_sync)
+    Assertion::OneLeader.attribute(in_sync)
 }
 
 /// Waits until every broker has reached the master's current commit log offset.
-pub fn caught_up(release: &Release, group: &str) -> Result<()> {
-    let behind = release.cluster(|cluster| {
-        let members = cluster.wait_for_members(group, 3, RETURN)?;
-        let end = |address: &str| -> Result<u64> {
+pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
+    let result = release.cluster(|cluster| {
+        let members = cluster.wait_for_members(group, 3, REJOIN_TIMEOUT)?;
+        let max_offset = |address: &str| -> Result<u64> {
             // A broker that has just started has no statistics yet.
             let table = cluster.runtime(address).unwrap_or_default();
             Ok(table.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or_default())
         };
-        let leader = end(members.leader().unwrap_or_default())?;
-        wait_for(&format!("members at {leader}"), RETURN, || {
-            let ends = members.members.values().map(|address| end(address)).collect::<Result<Vec<_>>>()?;
-            Ok(ends.iter().all(|end| *end >= leader).then_some(()))
+        let leader = max_offset(members.leader().unwrap_or_default())?;
+        wait_for(&format!("members at {leader}"), REJOIN_TIMEOUT, || {
+            let offsets = members.members.values().map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
+            Ok(offsets.iter().all(|max_offset| *max_offset >= leader).then_some(()))
         })
     });
-    Assertion::OneLeader.holds_if(behind)
+    Assertion::OneLeader.attribute(result)
 }
 
 /// Returns the UID and restart count of every server Pod.
-pub fn lives(release: &Release) -> Vec<(String, u32)> {
-    let pods = ["namesrv", "controller", "broker"].iter().flat_map(|part| release.pods(part));
-    pods.map(|pod| (pod.uid.clone(), pod.view().restarts)).collect()
+pub fn pod_instances(release: &Release) -> Vec<(String, u32)> {
+    let pods = ["namesrv", "controller", "broker"].iter().flat_map(|component| release.pods(component));
+    pods.map(|pod| (pod.uid.clone(), pod.snapshot().restarts)).collect()
 }
 
 /// Fails if a Pod in `before` has been replaced or restarted.
-pub fn live_on(release: &Release, before: &[(String, u32)]) -> Result<()> {
-    let after = lives(release);
-    let is_kept = before.iter().all(|life| after.contains(life));
+pub fn ensure_no_restart(release: &Release, before: &[(String, u32)]) -> Result<()> {
+    let after = pod_instances(release);
+    let is_kept = before.iter().all(|instance| after.contains(instance));
     Assertion::Unchanged.check(is_kept, || format!("servers were restarted: {before:?} were there, {after:?} are"))
 }
 
 /// Kills a Pod's containers, and waits until the kubelet has restarted them.
 ///
 /// The restarted broker may win the election that its own crash triggered.
-pub fn kill_and_await_restart(release: &Release, pod: &Entry) -> Result<()> {
-    let before = pod.view().restarts;
+pub fn kill_and_await_restart(release: &Release, pod: &PodHandle) -> Result<()> {
+    let before = pod.snapshot().restarts;
     pod.kill();
     wait_for("restart of the container", Duration::from_mins(1), || {
-        release.world.kubelet.check()?;
-        Ok((pod.view().restarts > before && pod.view().is_running).then_some(()))
+        release.testbed.kubelet.check()?;
+        Ok((pod.snapshot().restarts > before && pod.snapshot().is_running).then_some(()))
     })
 }
 
 /// Like [`stop`], and then waits for the replacement Pod.
-pub fn stop_and_await_successor(release: &Release, pod: &Entry, measured: &mut Measured) -> Result<Arc<Entry>> {
+pub fn stop_and_await_replacement(
+    release: &Release,
+    pod: &PodHandle,
+    measured: &mut Measurements,
+) -> Result<Arc<PodHandle>> {
     stop(release, pod, &json!({}), measured)?;
-    successor(release, pod)
+    await_replacement(release, pod)
 }
 
 /// Deletes a Pod with these options, and checks that the broker exits on SIGTERM and closes its store.
-pub fn stop(release: &Release, pod: &Entry, options: &Value, measured: &mut Measured) -> Result<()> {
+pub fn stop(release: &Release, pod: &PodHandle, options: &Value, measured: &mut Measurements) -> Result<()> {
     let begin = Instant::now();
-    release.world.client().delete(&pod.object(), options)?;
-    let ended = wait_for("end of the stopped container", Duration::from_secs(150), || {
-        release.world.kubelet.check()?;
-        Ok(release.world.kubelet.ended(&pod.uid))
+    release.testbed.client().delete(&pod.object(), options)?;
+    let termination = wait_for("end of the stopped container", Duration::from_secs(150), || {
+        release.testbed.kubelet.check()?;
+        Ok(release.testbed.kubelet.last_termination(&pod.uid))
     })?;
-    note_stop(&ended, begin.elapsed(), measured)
+    record_stop(&termination, begin.elapsed(), measured)
 }
 
 /// Performs a rolling restart of a component, and waits until it completes.
 ///
 /// It first waits until all Pods are available, as docs/modes.md advises.
-pub fn restart(release: &Release, part: &str) -> Result<()> {
-    rolled_out(release, part)?;
-    rollout(release, part, &["restart"])?;
-    rolled_out(release, part)
+pub fn restart(release: &Release, component: &str) -> Result<()> {
+    await_rollout(release, component)?;
+    rollout(release, component, &["restart"])?;
+    await_rollout(release, component)
 }
 
 /// Waits until the rollout of a component is complete.
-pub fn rolled_out(release: &Release, part: &str) -> Result<()> {
-    rollout(release, part, &["status", "--timeout=400s"])
+pub fn await_rollout(release: &Release, component: &str) -> Result<()> {
+    rollout(release, component, &["status", "--timeout=400s"])
 }
 
 /// Waits until all rollouts are complete, except for the dashboard and the exporter, which cannot run here.
-pub fn all_rolled_out(release: &Release) -> Result<()> {
-    let mut kubectl = release.world.kubectl();
+pub fn await_all_rollouts(release: &Release) -> Result<()> {
+    let mut kubectl = release.testbed.kubectl();
     kubectl.args(["-n", &release.namespace, "rollout", "status", "--timeout=400s", "statefulset,deployment"]);
     output(kubectl.args(["-l", "app.kubernetes.io/component notin (console,exporter)"])).map(drop)
 }
 
 /// Fails unless `kubectl rollout status` blocks for a component, as it must while one of its Pods is down.
-pub fn is_waited_for(release: &Release, part: &str) -> Result<()> {
+pub fn ensure_rollout_blocks(release: &Release, component: &str) -> Result<()> {
     wait_for("rollout that waits", Duration::from_secs(20), || {
-        Ok(rollout(release, part, &["status", "--timeout=5s"]).is_err().then_some(()))
+        Ok(rollout(release, component, &["status", "--timeout=5s"]).is_err().then_some(()))
     })
 }
 
-fn rollout(release: &Release, part: &str, words: &[&str]) -> Result<()> {
-    let statefulset = format!("statefulset/{}-{part}", Release::NAME);
-    let mut kubectl = release.world.kubectl();
-    output(kubectl.args(["-n", &release.namespace, "rollout"]).args(words).arg(&statefulset)).map(drop)
+fn rollout(release: &Release, component: &str, args: &[&str]) -> Result<()> {
+    let statefulset = format!("statefulset/{}-{component}", Release::NAME);
+    let mut kubectl = release.testbed.kubectl();
+    output(kubectl.args(["-n", &release.namespace, "rollout"]).args(args).arg(&statefulset)).map(drop)
 }
 
 /// Waits until the replacement of a deleted Pod is running.
-pub fn successor(release: &Release, stopped: &Entry) -> Result<Arc<Entry>> {
-    wait_for("successor of the stopped Pod", RETURN, || {
-        let found = release.world.kubelet.pod(&release.namespace, &stopped.name);
-        Ok(found.filter(|found| found.uid != stopped.uid && found.view().is_running))
+pub fn await_replacement(release: &Release, stopped: &PodHandle) -> Result<Arc<PodHandle>> {
+    wait_for("successor of the stopped Pod", REJOIN_TIMEOUT, || {
+        let found = release.testbed.kubelet.pod(&release.namespace, &stopped.name);
+        Ok(found.filter(|found| found.uid != stopped.uid && found.snapshot().is_running))
     })
 }
 
 /// Records a container's termination, and fails unless it was a clean shutdown on SIGTERM.
-fn note_stop(ended: &Ended, took: Duration, measured: &mut Measured) -> Result<()> {
+fn record_stop(termination: &Termination, took: Duration, measured: &mut Measurements) -> Result<()> {
     measured.stops.push(Stop {
-        container: format!("{}/{}", ended.pod, ended.container),
+        container: format!("{}/{}", termination.pod, termination.container),
         signal: "SIGTERM".to_owned(),
-        exit_code: ended.exit_code,
+        exit_code: termination.exit_code,
         took: Seconds::from(took),
-        has_abort_file: Some(ended.left_abort),
+        has_abort_file: Some(termination.left_abort),
     });
-    let is_clean = ended.exit_code == 143 && !ended.left_abort;
+    let is_clean = termination.exit_code == 143 && !termination.left_abort;
     Assertion::CleanStop.check(is_clean, || {
-        let abort = if ended.left_abort { "left" } else { "did not leave" };
-        format!("{} ended with {} after {took:.1?} and {abort} its abort file", ended.pod, ended.exit_code)
+        let abort = if termination.left_abort { "left" } else { "did not leave" };
+        format!("{} ended with {} after {took:.1?} and {abort} its abort file", termination.pod, termination.exit_code)
     })
 }

@@ -6,14 +6,14 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario, faults};
-use crate::kubelet::pods::Entry;
+use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "files-deleted",
@@ -42,64 +42,69 @@ const VALUES: [&str; 6] = [
 /// At about 500 bytes each, these messages fill three files.
 const MESSAGES: u32 = 7_000;
 
-const SINCE: Duration = Duration::from_hours(5);
+const FILE_AGE: Duration = Duration::from_hours(5);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let mode: &[_] = if stage.shares_five { &[] } else { &["--set", "mode=dledger"] };
-    let release = stage.own("deleted", &[&VALUES, mode].concat(), measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let mode: &[_] = if harness.uses_controllers { &[] } else { &["--set", "mode=dledger"] };
+    let release = harness.install_dedicated("deleted", &[&VALUES, mode].concat(), measured)?;
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(3))?;
-    traffic.flows()?;
+    traffic.await_progress()?;
     let brokers = release.pods("broker");
     for pod in &brokers {
-        lose_oldest_files(&release, pod)?;
+        expire_oldest_files(&release, pod)?;
     }
     let (_, leader) = faults::leader(&release, GROUP)?;
     let member = brokers.iter().find(|pod| pod.uid != leader.uid).context("a group of one")?;
-    traffic.fault(&format!("{} loses its disk", member.name))?;
-    member.hold();
+    traffic.record_fault(&format!("{} loses its disk", member.name))?;
+    member.block_restart();
     member.kill();
-    wait_for("end of the member", Duration::from_secs(20), || Ok((!member.view().is_running).then_some(())))?;
-    let store = member.view().volumes.get("store").cloned().context("a broker without a store")?;
-    super::store_emptied::empty(&store)?;
-    member.release();
-    faults::whole(&release, GROUP, 3)?;
-    faults::caught_up(&release, GROUP)?;
-    traffic.topic_is_known(GROUP)?;
+    wait_for("end of the member", Duration::from_secs(20), || Ok((!member.snapshot().is_running).then_some(())))?;
+    let store = member.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    super::store_emptied::empty_directory(&store)?;
+    member.allow_restart();
+    faults::await_healthy(&release, GROUP, 3)?;
+    faults::await_catch_up(&release, GROUP)?;
+    traffic.await_topic_sync(GROUP)?;
     let (address, leader) = faults::leader(&release, GROUP)?;
-    traffic.fault(&format!("kill -9 {} with the refilled member left", leader.name))?;
-    leader.hold();
+    traffic.record_fault(&format!("kill -9 {} with the refilled member left", leader.name))?;
+    leader.block_restart();
     leader.kill();
-    faults::other_leader(&release, GROUP, &address)?;
-    traffic.flows()?;
-    leader.release();
-    faults::whole(&release, GROUP, 3)?;
-    traffic.settle(measured)?;
-    stage.end(&release)
+    faults::await_failover(&release, GROUP, &address)?;
+    traffic.await_progress()?;
+    leader.allow_restart();
+    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.verify(measured)?;
+    harness.delete_release(&release)
 }
 
 /// Backdates all but the last two commit log files, and waits until the broker has deleted the first.
-fn lose_oldest_files(release: &Release, pod: &Entry) -> Result<()> {
+fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
     let ordinal = pod.name.rsplit('-').next().unwrap_or_default();
-    let store = pod.view().volumes.get("store").cloned().context("a broker without a store")?;
-    let folders = [store.join(format!("dledger-n{ordinal}/data")), store.join("commitlog")];
-    let folder = folders.into_iter().find(|folder| folder.is_dir()).context("a store without a log")?;
-    let files = data_files(&folder)?;
+    let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    let dirs = [store.join(format!("dledger-n{ordinal}/data")), store.join("commitlog")];
+    let dir = dirs.into_iter().find(|dir| dir.is_dir()).context("a store without a log")?;
+    let files = data_files(&dir)?;
     let first = files.first().cloned().context("a broker without a log")?;
-    let then = SystemTime::now() - SINCE;
+    let then = SystemTime::now() - FILE_AGE;
     for file in files.iter().rev().skip(2) {
         File::options().write(true).open(file)?.set_modified(then)?;
     }
     wait_for(&format!("end of {}'s oldest file", pod.name), Duration::from_secs(90), || {
-        release.world.kubelet.check()?;
+        release.testbed.kubelet.check()?;
         Ok((!first.exists()).then_some(()))
     })?;
-    say(&format!("{} has deleted {} of {} files", pod.name, files.len() - data_files(&folder)?.len(), files.len()));
+    log_progress(&format!(
+        "{} has deleted {} of {} files",
+        pod.name,
+        files.len() - data_files(&dir)?.len(),
+        files.len()
+    ));
     Ok(())
 }
 
-fn data_files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let entries = std::fs::read_dir(folder).with_context(|| format!("no log in {}", folder.display()))?;
+fn data_files(dir: &Path) -> Result<Vec<PathBuf>> {
+    let entries = std::fs::read_dir(dir).with_context(|| format!("no log in {}", dir.display()))?;
     let mut files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     files.sort();
     Ok(files)

@@ -10,24 +10,25 @@ use nix::unistd::Pid;
 use serde_json::json;
 
 use super::accounts::{self, ADMIN};
-use super::controllers::{known, no_election};
-use super::gaps::note;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults, topics};
+use super::controllers::{ensure_no_election, group_state};
+use super::gaps::log_note;
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults, topics};
 use crate::kubelet::container::peak_memory;
 use crate::kubelet::observer::processes;
 use crate::node::cgroup::Cpu;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "coordinator-footprint",
-    about: "real nodes, TLS and ACL: the coordinator's memory and CPU, no zombies, and no election under full load or CPU starvation",
+    about: "real nodes, TLS and ACL: the coordinator's memory and CPU, no zombies, and no election under full load \
+            or CPU starvation",
     extent: Extent::All,
-    tools: &[FIVE, Tool::RealNodes],
+    tools: &[ROCKETMQ_5, Tool::RealNodes],
     run,
 };
 
@@ -46,39 +47,40 @@ const SENDERS: usize = 8;
 /// The unit of CPU time in /proc.
 const TICK: Duration = Duration::from_millis(10);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // The harness has no ACL user, so the topics Job creates the topics.
     let names: Vec<String> = (0..=SENDERS).map(|number| format!("load-{number}")).collect();
     let declared = format!("topics={}", names.iter().map(|name| json!({"name": name})).collect::<serde_json::Value>());
-    let (release, authority) = accounts::install(stage, &["--set", SECURED, "--set-json", &declared], measured)?;
-    topics::made(&release)?;
-    faults::whole(&release, GROUP, 3)?;
+    let (release, authority) = accounts::install(harness, &["--set", SECURED, "--set-json", &declared], measured)?;
+    topics::await_created(&release)?;
+    faults::await_healthy(&release, GROUP, 3)?;
     let (steady, load) = names.split_first().context("no topics")?;
-    let traffic = Traffic::join(&release, steady, &From::Signed { account: ADMIN, authorities: authority.text()? })?;
+    let traffic =
+        Traffic::join(&release, steady, &ClientKind::Secured { account: ADMIN, authorities: authority.text()? })?;
     traffic.await_first_message()?;
     let traffic = traffic.begin()?;
-    let (epoch, lives) = (known(&release, GROUP)?.master_epoch, faults::lives(&release));
+    let (epoch, instances) = (group_state(&release, GROUP)?.master_epoch, faults::pod_instances(&release));
     let sidecars = container_processes(&release, "coordinator")?;
     sleep(PHASE);
     let cpu = cpu_within_budget(&sidecars, measured);
 
     load.iter().try_for_each(|topic| traffic.driver().produce(topic, Duration::ZERO, None).map(drop))?;
     sleep(PHASE);
-    no_election(&release, epoch, "under full load")?;
+    ensure_no_election(&release, epoch, "under full load")?;
     starve(&sidecars)?;
     sleep(RECOVERY);
-    no_election(&release, epoch, "with coordinators starved of CPU")?;
-    faults::live_on(&release, &lives)?;
+    ensure_no_election(&release, epoch, "with coordinators starved of CPU")?;
+    faults::ensure_no_restart(&release, &instances)?;
     traffic.end_load(load)?;
-    traffic.settle(measured)?;
+    traffic.verify(measured)?;
     assertion::all([cpu, memory_within_budget(&sidecars, measured), no_zombies(&release)])?;
-    stage.end(&release)
+    harness.delete_release(&release)
 }
 
 /// Returns the processes of one container, for each broker Pod.
 fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
     let found = release.pods("broker").into_iter().map(|pod| {
-        let object = release.world.client().read(&pod.object())?;
+        let object = release.testbed.client().read(&pod.object())?;
         let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
         let id = containers.find(|container| container["name"] == name).and_then(|found| found["containerID"].as_str());
         let id = id.and_then(|id| id.rsplit('/').next()).with_context(|| format!("{} has no {name}", pod.name))?;
@@ -104,28 +106,28 @@ fn cpu_time(processes: &[Pid]) -> Result<Duration> {
     Ok(TICK * ticks)
 }
 
-fn cpu_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measured) -> Result<()> {
+fn cpu_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
     let times = || sidecars.iter().map(|sidecar| cpu_time(sidecar)).collect::<Result<Vec<_>>>();
     let (begin, before) = (Instant::now(), times()?);
     sleep(PHASE);
     let used = times()?.into_iter().zip(before).map(|(after, before)| after.saturating_sub(before));
     let millicores: Vec<f64> = used.map(|used| 1000.0 * used.div_duration_f64(begin.elapsed())).collect();
     let text = format!("coordinators use {millicores:.1?} millicores; the budget is {MAX_MILLICORES}");
-    note(measured, text.clone());
+    log_note(measured, text.clone());
     Assertion::Footprint.check(millicores.iter().all(|used| *used <= MAX_MILLICORES), || text)
 }
 
-fn memory_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measured) -> Result<()> {
+fn memory_within_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
     let peak = |process: &Pid| peak_memory(*process).with_context(|| format!("{process} has exited"));
     let peaks = sidecars.iter().map(|sidecar| Ok(sidecar.iter().map(peak).sum::<Result<u64>>()?.div_ceil(1024)));
     let peaks = peaks.collect::<Result<Vec<u64>>>()?;
     let text = format!("coordinators have a peak RSS of {peaks:?} MiB; the budget is {MAX_MEBIBYTES}");
-    note(measured, text.clone());
+    log_note(measured, text.clone());
     Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_MEBIBYTES), || text)
 }
 
 fn starve(sidecars: &[Vec<Pid>]) -> Result<()> {
-    let controllers = sidecars.iter().map(|sidecar| Cpu::of(sidecar[0])).collect::<Result<Vec<_>>>()?;
+    let controllers = sidecars.iter().map(|sidecar| Cpu::from_process(sidecar[0])).collect::<Result<Vec<_>>>()?;
     controllers.iter().try_for_each(|cpu| cpu.limit(Some(STARVED_MILLICORES)))?;
     sleep(PHASE);
     controllers.iter().try_for_each(|cpu| cpu.limit(None))?;

@@ -7,15 +7,15 @@ use std::time::{Duration, Instant, SystemTime};
 use anyhow::{Context, Result};
 use nix::sys::signal::{Signal, kill};
 
-use super::controllers::{known, no_election};
-use super::stage::{GROUP, Stage};
-use super::{Extent, FIVE, Scenario, accounts, faults};
-use crate::kubelet::pods::Entry;
+use super::controllers::{ensure_no_election, group_state};
+use super::harness::{GROUP, Harness};
+use super::{Extent, ROCKETMQ_5, Scenario, accounts, faults};
+use crate::kubelet::pods::PodHandle;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Code, Request};
 
 pub const SCENARIO: Scenario = Scenario {
@@ -23,49 +23,49 @@ pub const SCENARIO: Scenario = Scenario {
     about: "controller mode on 5.5.0 with TLS: a frozen broker is restarted, a stale switchover request is ignored, \
             and brokerPermission is kept",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const ARGUMENTS: [&str; 2] = ["--set", "tls.enabled=true,tls.issuer=company,broker.config.brokerPermission=4"];
 
 /// The coordinator waits 300 s. Then the liveness probe must fail twice, and the grace period must pass.
-const RESTARTED: Duration = Duration::from_mins(8);
+const RESTART_TIMEOUT: Duration = Duration::from_mins(8);
 
 /// Several rounds of the coordinator.
-const REACTION: Duration = Duration::from_secs(15);
+const REACTION_TIME: Duration = Duration::from_secs(15);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let (release, _) = accounts::install(stage, &ARGUMENTS, measured)?;
-    faults::whole(&release, GROUP, 3)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let (release, _) = accounts::install(harness, &ARGUMENTS, measured)?;
+    faults::await_healthy(&release, GROUP, 3)?;
     let (former, master) = faults::leader(&release, GROUP)?;
     let kept_at_start = is_read_only(&release).context("after the start");
-    let replica = faults::stop_and_await_successor(&release, &master, measured)?;
-    faults::whole(&release, GROUP, 3)?;
+    let replica = faults::stop_and_await_replacement(&release, &master, measured)?;
+    faults::await_healthy(&release, GROUP, 3)?;
     assertion::all([
         kept_at_start,
         is_read_only(&release).context("after a switchover"),
         stale_request_is_ignored(&release, &former),
-        Assertion::Restart.holds_if(is_restarted_when_frozen(&release, &replica, measured)),
+        Assertion::Restart.attribute(is_restarted_when_frozen(&release, &replica, measured)),
     ])?;
-    faults::whole(&release, GROUP, 3)?;
-    stage.end(&release)
+    faults::await_healthy(&release, GROUP, 3)?;
+    harness.delete_release(&release)
 }
 
 /// Fails unless every broker still has the configured `brokerPermission`.
 fn is_read_only(release: &Release) -> Result<()> {
-    sleep(REACTION);
+    sleep(REACTION_TIME);
     release.pods("broker").iter().try_for_each(|pod| {
         let config =
-            release.cluster(|cluster| cluster.ask(&release.advertised(pod)?, &Request::new(Code::BrokerConfig)))?;
-        let found = config.text()?.lines().find_map(|line| line.strip_prefix("brokerPermission="));
-        Assertion::ConfigKeys.check(found == Some("4"), || format!("{} has brokerPermission {found:?}", pod.name))
+            release.cluster(|cluster| cluster.request(&release.advertised(pod)?, &Request::new(Code::BrokerConfig)))?;
+        let actual = config.text()?.lines().find_map(|line| line.strip_prefix("brokerPermission="));
+        Assertion::ConfigKeys.check(actual == Some("4"), || format!("{} has brokerPermission {actual:?}", pod.name))
     })
 }
 
 /// Stores old switchover requests of the former and the current master, with another value on each name server.
 fn stale_request_is_ignored(release: &Release, former: &str) -> Result<()> {
-    let epoch = known(release, GROUP)?.master_epoch;
+    let epoch = group_state(release, GROUP)?.master_epoch;
     let (current, _) = faults::leader(release, GROUP)?;
     let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
     // The coordinator scripts of released versions use the namespace `unseen`.
@@ -74,23 +74,28 @@ fn stale_request_is_ignored(release: &Release, former: &str) -> Result<()> {
         release.cluster(|cluster| {
             cluster.name_servers().iter().zip(written.as_secs()..).try_for_each(|(server, value)| {
                 let entry = Request::new(Code::PutKeyValue).with("namespace", format!("{namespace} {GROUP}"));
-                entry.with("key", master).with("value", value.to_string()).send(*server, REACTION).map(drop)
+                entry.with("key", master).with("value", value.to_string()).send(*server, REACTION_TIME).map(drop)
             })
         })?;
     }
-    sleep(REACTION);
-    no_election(release, epoch, "because of a stale switchover request")
+    sleep(REACTION_TIME);
+    ensure_no_election(release, epoch, "because of a stale switchover request")
 }
 
 /// Stops the broker's JVM, but not its coordinator, and waits for the kubelet to restart the container.
-fn is_restarted_when_frozen(release: &Release, pod: &Entry, measured: &mut Measured) -> Result<()> {
-    say(&format!("SIGSTOP {}", pod.name));
-    let (begin, restarts) = (Instant::now(), pod.view().restarts);
-    kill(pod.view().inside.and_then(|inside| inside.process()).context("the broker is not running")?, Signal::SIGSTOP)?;
-    wait_for("restart of the frozen broker", RESTARTED, || Ok((pod.view().restarts > restarts).then_some(())))?;
+fn is_restarted_when_frozen(release: &Release, pod: &PodHandle, measured: &mut Measurements) -> Result<()> {
+    log_progress(&format!("SIGSTOP {}", pod.name));
+    let (begin, restarts) = (Instant::now(), pod.snapshot().restarts);
+    kill(
+        pod.snapshot().exec_handle.and_then(|handle| handle.process()).context("the broker is not running")?,
+        Signal::SIGSTOP,
+    )?;
+    wait_for("restart of the frozen broker", RESTART_TIMEOUT, || {
+        Ok((pod.snapshot().restarts > restarts).then_some(()))
+    })?;
     let took = begin.elapsed().as_secs();
-    let message = wait_for("termination message", REACTION, || {
-        let object = release.world.client().read(&pod.object())?;
+    let message = wait_for("termination message", REACTION_TIME, || {
+        let object = release.testbed.client().read(&pod.object())?;
         let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
         let broker = containers.find(|container| container["name"] == "broker").context("no broker container")?;
         let message = broker["lastState"]["terminated"]["message"].as_str().unwrap_or_default().trim();

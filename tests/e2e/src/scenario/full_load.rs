@@ -7,37 +7,37 @@ use std::time::Duration;
 use anyhow::Result;
 use serde_json::json;
 
-use super::controllers::{known, no_election};
+use super::controllers::{ensure_no_election, group_state};
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario};
-use crate::progress::say;
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario};
+use crate::progress::log_progress;
 use crate::release::Release;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "full-load",
     about: "controller mode on 5.5.0: ten minutes of full load with half of the CPUs busy cause no election; then \
             masters are stopped",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
-const TIME: Duration = Duration::from_mins(10);
+const LOAD_TIME: Duration = Duration::from_mins(10);
 const SENDERS: usize = 16;
 const STOPS: usize = 3;
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    let before = known(release, GROUP)?.master_epoch;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    let before = group_state(release, GROUP)?.master_epoch;
     let load = traffic.load(GROUP, SENDERS)?;
-    say(&format!("{SENDERS} more senders without a pause"));
+    log_progress(&format!("{SENDERS} more senders without a pause"));
     let is_busy = AtomicBool::new(true);
-    let ended = thread::scope(|scope| {
+    let result = thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2)) {
             scope.spawn(|| {
                 while is_busy.load(Ordering::Relaxed) {
@@ -45,29 +45,30 @@ fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
                 }
             });
         }
-        thread::sleep(TIME);
-        let ended = no_election(release, before, "under full load").and_then(|()| stop_masters(release, &mut traffic));
+        thread::sleep(LOAD_TIME);
+        let result =
+            ensure_no_election(release, before, "under full load").and_then(|()| stop_masters(release, &mut traffic));
         is_busy.store(false, Ordering::Relaxed);
-        ended
+        result
     });
-    ended?;
+    result?;
     let sent = traffic.end_load(&load)?;
     let text = format!("{sent} messages beside the counted ones");
-    say(&text);
+    log_progress(&text);
     measured.notes.push(text);
-    faults::whole(release, GROUP, 3)?;
-    traffic.settle(measured)
+    faults::await_healthy(release, GROUP, 3)?;
+    traffic.verify(measured)
 }
 
 /// Stops the master repeatedly. Under load, the old master takes longer to learn that it has been replaced.
 fn stop_masters(release: &Release, traffic: &mut Traffic) -> Result<()> {
     for _ in 0..STOPS {
-        traffic.flows()?;
+        traffic.await_progress()?;
         let (_, master) = faults::leader(release, GROUP)?;
-        traffic.fault(&format!("SIGTERM {}", master.name))?;
-        release.world.client().delete(&master.object(), &json!({}))?;
-        faults::successor(release, &master)?;
-        faults::whole(release, GROUP, 3)?;
+        traffic.record_fault(&format!("SIGTERM {}", master.name))?;
+        release.testbed.client().delete(&master.object(), &json!({}))?;
+        faults::await_replacement(release, &master)?;
+        faults::await_healthy(release, GROUP, 3)?;
     }
-    traffic.flows()
+    traffic.await_progress()
 }

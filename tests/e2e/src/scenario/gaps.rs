@@ -5,50 +5,50 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use super::controllers::leading;
+use super::controllers::leader_controller;
+use super::harness::{GROUP, Harness, boot};
 use super::mutants::manifests::{at, broker_pod, remove, remove_argument};
-use super::stage::{GROUP, Stage, boot};
-use super::traffic::{From, LONGEST_GAP, Traffic};
-use super::{Extent, FIVE, Scenario, faults, throughput};
-use crate::progress::say;
+use super::traffic::{ClientKind, MAX_GAP, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults, throughput};
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const TWO_COPIES: Scenario = Scenario {
     name: "gaps",
     about: "controller mode on 5.5.0: the median pause in sending when the master is killed, stopped, or disconnected \
             with or without the leader controller",
     extent: Extent::All,
-    tools: &[FIVE],
-    run: |stage, measured| run(stage, &[], measured),
+    tools: &[ROCKETMQ_5],
+    run: |harness, measured| run(harness, &[], measured),
 };
 
 pub const ONE_COPY: Scenario = Scenario {
     name: "gaps-one-copy",
     about: "`gaps` with acknowledge: oneCopy",
     extent: Extent::All,
-    tools: &[FIVE],
-    run: |stage, measured| run(stage, &["--set", "broker.acknowledge=oneCopy"], measured),
+    tools: &[ROCKETMQ_5],
+    run: |harness, measured| run(harness, &["--set", "broker.acknowledge=oneCopy"], measured),
 };
 
-pub const BESIDE_STOCK: Scenario = Scenario {
+pub const VERSUS_STOCK: Scenario = Scenario {
     name: "gaps-beside-stock",
     about: "the benchmark of `cargo xtask bench --cluster`: throughput and gaps, compared with an equally durable \
             stock configuration",
     extent: Extent::Named,
-    tools: &[FIVE],
-    run: beside_stock,
+    tools: &[ROCKETMQ_5],
+    run: compare_with_stock,
 };
 
 /// The gap limit for stock brokers and default clients, for which `rmq` promises nothing.
 pub(super) const UNTUNED_GAP: Duration = Duration::from_mins(5);
 
 /// The budget for throughput, as a share of the stock configuration's.
-const LEAST_THROUGHPUT: f64 = 0.95;
+const MIN_THROUGHPUT: f64 = 0.95;
 
 /// The broker and controller config keys that `rmq` sets to shorten failover.
-const TUNED: [&str; 12] = [
+const TUNED_KEYS: [&str; 12] = [
     "checkSyncStateSetPeriod",
     "haHousekeepingInterval",
     "haMaxTimeSlaveNotCatchup",
@@ -66,40 +66,40 @@ const TUNED: [&str; 12] = [
 const ROUNDS: usize = 5;
 
 /// Longer than the controllers' timeout for an unresponsive master.
-const CUT: Duration = Duration::from_secs(20);
+const PARTITION_TIME: Duration = Duration::from_secs(20);
 
 /// The TTL of Java's DNS cache. Within this time, clients connect to a restarted broker at its old address.
-pub(super) const REMEMBERED: Duration = Duration::from_secs(30);
+pub(super) const DNS_CACHE_TTL: Duration = Duration::from_secs(30);
 
 /// Injects a master failure and then undoes it.
-pub(super) type End = fn(&Release, &mut Measured) -> Result<()>;
+pub(super) type MasterFault = fn(&Release, &mut Measurements) -> Result<()>;
 
-const STOPPED: (&str, End) = ("SIGTERM", stopped);
-const CUT_OFF: (&str, End) = ("cut off", cut_off);
-const CUT_OFF_BOTH: (&str, End) = ("cut off with the leading controller", cut_off_both);
-const KILLED: (&str, End) = ("kill -9", killed);
+const STOPPED: (&str, MasterFault) = ("SIGTERM", stopped);
+const CUT_OFF: (&str, MasterFault) = ("cut off", cut_off);
+const CUT_OFF_BOTH: (&str, MasterFault) = ("cut off with the leading controller", cut_off_both);
+const KILLED: (&str, MasterFault) = ("kill -9", killed);
 
 /// The kill comes last, because a Pod's earlier crash would be mistaken for an unclean stop.
-pub(super) const ENDS: [(&str, End); 4] = [STOPPED, CUT_OFF, CUT_OFF_BOTH, KILLED];
+pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] = [STOPPED, CUT_OFF, CUT_OFF_BOTH, KILLED];
 
-fn run(stage: &mut Stage, arguments: &[&str], measured: &mut Measured) -> Result<()> {
-    let release = stage.own("gaps", arguments, measured)?;
-    end_masters(&release, &ENDS, LONGEST_GAP, measured)?;
-    stage.end(&release)
+fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -> Result<()> {
+    let release = harness.install_dedicated("gaps", arguments, measured)?;
+    measure_gaps(&release, &MASTER_FAULTS, MAX_GAP, measured)?;
+    harness.delete_release(&release)
 }
 
-fn beside_stock(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let tuned = stage.own("rmq", &[], measured)?;
-    let stock = Release::install_changed(&stage.world, "stock", &[], |objects| untune(objects))?;
+fn compare_with_stock(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let tuned = harness.install_dedicated("rmq", &[], measured)?;
+    let stock = Release::install_modified(&harness.testbed, "stock", &[], |objects| untune(objects))?;
     boot(&stock, measured)?;
     let ratio = throughput::ratio(&tuned, &stock, measured)?;
     for release in [&stock, &tuned] {
-        note(measured, format!("{}:", release.namespace));
-        end_masters(release, &[STOPPED, KILLED], UNTUNED_GAP, measured)?;
-        stage.end(release)?;
+        log_note(measured, format!("{}:", release.namespace));
+        measure_gaps(release, &[STOPPED, KILLED], UNTUNED_GAP, measured)?;
+        harness.delete_release(release)?;
     }
-    Assertion::Rate.check(ratio >= LEAST_THROUGHPUT, || {
-        format!("throughput is {ratio:.2} of the stock configuration; the budget is {LEAST_THROUGHPUT}")
+    Assertion::Rate.check(ratio >= MIN_THROUGHPUT, || {
+        format!("throughput is {ratio:.2} of the stock configuration; the budget is {MIN_THROUGHPUT}")
     })
 }
 
@@ -107,7 +107,7 @@ fn beside_stock(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
 fn untune(objects: &mut [Value]) -> Result<()> {
     for (_, text) in objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten() {
         if let Some(old) = text.as_str() {
-            let is_stock = |line: &&str| TUNED.iter().all(|key| line.split('=').next() != Some(key));
+            let is_stock = |line: &&str| TUNED_KEYS.iter().all(|key| line.split('=').next() != Some(key));
             *text = old.lines().filter(is_stock).flat_map(|line| [line, "\n"]).collect::<String>().into();
         }
     }
@@ -124,20 +124,25 @@ fn untune(objects: &mut [Value]) -> Result<()> {
     remove(container, "lifecycle")
 }
 
-fn end_masters(release: &Release, ends: &[(&str, End)], limit: Duration, measured: &mut Measured) -> Result<()> {
-    for (name, end) in ends {
-        let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-        traffic.longest_gap = limit;
+fn measure_gaps(
+    release: &Release,
+    master_faults: &[(&str, MasterFault)],
+    limit: Duration,
+    measured: &mut Measurements,
+) -> Result<()> {
+    for (name, inject) in master_faults {
+        let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+        traffic.max_gap = limit;
         for _ in 0..ROUNDS {
-            traffic.flows()?;
-            traffic.fault(name)?;
-            end(release, measured)?;
-            faults::whole(release, GROUP, 3)?;
-            std::thread::sleep(REMEMBERED);
+            traffic.await_progress()?;
+            traffic.record_fault(name)?;
+            inject(release, measured)?;
+            faults::await_healthy(release, GROUP, 3)?;
+            std::thread::sleep(DNS_CACHE_TTL);
         }
-        traffic.flows()?;
+        traffic.await_progress()?;
         let before = measured.faults.len();
-        traffic.settle(measured)?;
+        traffic.verify(measured)?;
         let gaps = measured.faults.iter().skip(before).map(|fault| fault.gap.0).collect();
         note_gaps(measured, name, gaps);
     }
@@ -150,41 +155,41 @@ pub(super) fn median(values: &mut [f64]) -> f64 {
     values.get(values.len() / 2).copied().unwrap_or_default()
 }
 
-pub(super) fn note_gaps(measured: &mut Measured, name: &str, mut gaps: Vec<f64>) {
+pub(super) fn note_gaps(measured: &mut Measurements, name: &str, mut gaps: Vec<f64>) {
     let median = median(&mut gaps);
-    note(measured, format!("{name}: a median of {median:.1} s without an acknowledgement, of {gaps:.1?}"));
+    log_note(measured, format!("{name}: a median of {median:.1} s without an acknowledgement, of {gaps:.1?}"));
 }
 
-pub(super) fn note(measured: &mut Measured, text: String) {
-    say(&text);
+pub(super) fn log_note(measured: &mut Measurements, text: String) {
+    log_progress(&text);
     measured.notes.push(text);
 }
 
-fn killed(release: &Release, _: &mut Measured) -> Result<()> {
+fn killed(release: &Release, _: &mut Measurements) -> Result<()> {
     let (_, pod) = faults::leader(release, GROUP)?;
     faults::kill_and_await_restart(release, &pod)
 }
 
-fn stopped(release: &Release, measured: &mut Measured) -> Result<()> {
+fn stopped(release: &Release, measured: &mut Measurements) -> Result<()> {
     let (_, pod) = faults::leader(release, GROUP)?;
-    faults::stop_and_await_successor(release, &pod, measured).map(drop)
+    faults::stop_and_await_replacement(release, &pod, measured).map(drop)
 }
 
-fn cut_off(release: &Release, _: &mut Measured) -> Result<()> {
+fn cut_off(release: &Release, _: &mut Measurements) -> Result<()> {
     let (leader, pod) = faults::leader(release, GROUP)?;
     let host = pod.host()?;
-    host.cut()?;
-    faults::other_leader(release, GROUP, &leader)?;
-    std::thread::sleep(CUT);
-    host.mend()
+    host.disconnect()?;
+    faults::await_failover(release, GROUP, &leader)?;
+    std::thread::sleep(PARTITION_TIME);
+    host.reconnect()
 }
 
-fn cut_off_both(release: &Release, _: &mut Measured) -> Result<()> {
+fn cut_off_both(release: &Release, _: &mut Measurements) -> Result<()> {
     let (leader, pod) = faults::leader(release, GROUP)?;
-    let (_, controller) = leading(release)?;
+    let (_, controller) = leader_controller(release)?;
     let hosts = [pod.host()?, controller.host()?];
-    hosts.iter().try_for_each(|host| host.cut())?;
-    faults::other_leader(release, GROUP, &leader)?;
-    std::thread::sleep(CUT);
-    hosts.iter().try_for_each(|host| host.mend())
+    hosts.iter().try_for_each(|host| host.disconnect())?;
+    faults::await_failover(release, GROUP, &leader)?;
+    std::thread::sleep(PARTITION_TIME);
+    hosts.iter().try_for_each(|host| host.reconnect())
 }

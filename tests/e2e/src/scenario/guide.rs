@@ -8,13 +8,13 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::desk::Desk;
+use super::shell::Shell;
 use crate::manifest;
 use crate::node::Nodes;
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 /// The namespace that the guides use.
 pub const NAMESPACE: &str = "mq";
@@ -24,82 +24,82 @@ const VALUES: &str = "values.yaml";
 const APPLY: &str = "rmq render -f values.yaml -n mq | kubectl apply --server-side -f -";
 
 pub struct Guide<'a> {
-    pub desk: Desk<'a>,
-    world: &'a Arc<World>,
+    pub shell: Shell<'a>,
+    testbed: &'a Arc<Testbed>,
     page: &'static str,
 }
 
 impl<'a> Guide<'a> {
     /// Opens a guide with its own shell.
-    pub fn open(world: &'a Arc<World>, page: &'static str) -> Result<Self> {
+    pub fn open(testbed: &'a Arc<Testbed>, page: &'static str) -> Result<Self> {
         let name = page.rsplit('/').next().unwrap_or(page).trim_end_matches(".md");
-        Ok(Self { desk: Desk::new(world, name, &[])?, world, page })
+        Ok(Self { shell: Shell::new(testbed, name, &[])?, testbed, page })
     }
 
     /// Installs the cluster that the guide assumes to exist.
     pub fn start(&self, values: &str) -> Result<Release> {
-        self.world.create_namespace(NAMESPACE)?;
-        let release = self.write(values)?;
-        Assertion::ApiServer.holds_if(self.desk.typed(APPLY, 0))?;
+        self.testbed.create_namespace(NAMESPACE)?;
+        let release = self.write_values(values)?;
+        Assertion::ApiServer.attribute(self.shell.run(APPLY, 0))?;
         Ok(release)
     }
 
     /// Overwrites the values file, and returns the release that it describes.
-    pub fn write(&self, values: &str) -> Result<Release> {
-        fs::write(self.desk.folder.join(VALUES), values)?;
+    pub fn write_values(&self, values: &str) -> Result<Release> {
+        fs::write(self.shell.dir.join(VALUES), values)?;
         let release = self.release(&[VALUES])?;
-        release.make_folders()?;
+        release.create_volume_directories()?;
         Ok(release)
     }
 
     /// Returns the release that these values files in the shell's directory describe.
     pub fn release(&self, files: &[&str]) -> Result<Release> {
-        let paths: Vec<String> = files.iter().map(|file| self.desk.folder.join(file).display().to_string()).collect();
+        let paths: Vec<String> = files.iter().map(|file| self.shell.dir.join(file).display().to_string()).collect();
         let arguments: Vec<&str> = paths.iter().flat_map(|path| ["-f", path]).collect();
-        let objects = manifest::render(&self.world.tools, Release::NAME, NAMESPACE, &arguments)?;
-        Ok(Release::of_others(self.world, NAMESPACE, objects))
+        let objects = manifest::render(&self.testbed.tools, Release::NAME, NAMESPACE, &arguments)?;
+        Ok(Release::from_objects(self.testbed, NAMESPACE, objects))
     }
 
     /// Runs these steps in order.
-    pub fn follow(&self, steps: &[&str]) -> Result<()> {
+    pub fn run_steps(&self, steps: &[&str]) -> Result<()> {
         for step in steps {
-            self.open_toolbox()?;
-            let done = self.desk.follow(self.page, &format!("step: {step}"));
-            Assertion::Kubelet.holds_if(self.world.kubelet.check())?;
-            done?;
+            self.wrap_kubectl()?;
+            let result = self.shell.run_step(self.page, &format!("step: {step}"));
+            Assertion::Kubelet.attribute(self.testbed.kubelet.check())?;
+            result?;
         }
         Ok(())
     }
 
     /// Runs one step and returns its stdout.
-    pub fn printed(&self, step: &str) -> Result<String> {
-        self.open_toolbox()?;
-        self.desk.printed(self.page, &format!("step: {step}"))
+    pub fn step_output(&self, step: &str) -> Result<String> {
+        self.wrap_kubectl()?;
+        self.shell.step_output(self.page, &format!("step: {step}"))
     }
 
     /// Installs a `kubectl` wrapper that runs commands in the toolbox, because the simulated kubelet does not serve
     /// `kubectl exec`.
-    fn open_toolbox(&self) -> Result<()> {
-        let kubelet = &self.world.kubelet;
+    fn wrap_kubectl(&self) -> Result<()> {
+        let kubelet = &self.testbed.kubelet;
         let toolboxes = || kubelet.pods(NAMESPACE).into_iter().filter(|pod| pod.name.starts_with("rocketmq-toolbox-"));
-        if self.world.nodes() == Nodes::Real || toolboxes().next().is_none() {
+        if self.testbed.nodes() == Nodes::Real || toolboxes().next().is_none() {
             return Ok(());
         }
         let command = wait_for("toolbox", Duration::from_mins(1), || {
-            let running = toolboxes().filter(|pod| !pod.is_deleted()).find_map(|pod| pod.view().inside);
-            Ok(running.and_then(|inside| inside.exec(&["env".to_owned()])))
+            let running = toolboxes().filter(|pod| !pod.is_deleted()).find_map(|pod| pod.snapshot().exec_handle);
+            Ok(running.and_then(|handle| handle.exec(&["env".to_owned()])))
         })?;
         let quote = |text: &OsStr| format!("'{}'", text.to_string_lossy().replace('\'', "'\\''"));
         let variables =
             command.get_envs().filter_map(|(name, value)| Some(format!("{}={}", name.display(), quote(value?))));
-        let words = std::iter::once(command.get_program()).chain(command.get_args()).map(quote);
-        let inside = variables.chain(words).collect::<Vec<_>>().join(" ");
-        let kubectl = quote(self.world.tools.kubernetes.join("kubectl").as_os_str());
+        let args = std::iter::once(command.get_program()).chain(command.get_args()).map(quote);
+        let exec = variables.chain(args).collect::<Vec<_>>().join(" ");
+        let kubectl = quote(self.testbed.tools.kubernetes.join("kubectl").as_os_str());
         let script = format!(
             "#!/bin/bash\nfor ((i = 1; i < $#; i++)); do\n  \
-             [ \"${{!i}}\" = -- ] && exec env -i {inside} \"${{@:i + 1}}\"\ndone\nexec {kubectl} \"$@\"\n"
+             [ \"${{!i}}\" = -- ] && exec env -i {exec} \"${{@:i + 1}}\"\ndone\nexec {kubectl} \"$@\"\n"
         );
-        let program = self.desk.folder.join("kubectl");
+        let program = self.shell.dir.join("kubectl");
         fs::write(&program, script)?;
         fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).context("cannot make it a program")
     }

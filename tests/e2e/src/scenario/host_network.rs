@@ -2,14 +2,14 @@
 
 use anyhow::Result;
 
-use super::clients::{From, Printed, TOPIC_KNOWN};
-use super::stage::{GROUP, Stage, boot_groups};
+use super::clients::{Location, SampleRun, TOPIC_TIMEOUT};
+use super::harness::{GROUP, Harness, await_groups};
 use super::traffic::create_topic;
-use super::{Extent, FIVE, Scenario, faults};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::parallel;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
-use crate::together;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -17,27 +17,27 @@ pub const SCENARIO: Scenario = Scenario {
     about: "two broker groups use the host network of three nodes; in-cluster and external clients work before and \
             after a failover",
     extent: Extent::All,
-    tools: &[FIVE, Tool::Clients],
+    tools: &[ROCKETMQ_5, Tool::Clients],
     run,
 };
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
     let values = ["-f", "examples/host-network.yaml", "--set", "broker.groups=2"];
-    let release = Assertion::ApiServer.holds_if(Release::install(&stage.world, "mq", &values))?;
-    boot_groups(&release, &[GROUP, "rocketmq-broker-g1"], 3, measured)?;
-    arrive(&release, "first")?;
+    let release = Assertion::ApiServer.attribute(Release::install(&harness.testbed, "mq", &values))?;
+    await_groups(&release, &[GROUP, "rocketmq-broker-g1"], 3, measured)?;
+    run_clients(&release, "first")?;
     let master = faults::kill_leader(&release, GROUP)?;
-    arrive(&release, "second")?;
-    master.release();
-    stage.end(&release)
+    run_clients(&release, "second")?;
+    master.allow_restart();
+    harness.delete_release(&release)
 }
 
-fn arrive(release: &Release, run: &'static str) -> Result<()> {
-    let topic = create_topic(release, GROUP, TOPIC_KNOWN)?;
-    let printed =
-        Printed { release, example: "host-network", hosts: String::new(), run, account: None, authority: None };
-    let runs = [("java", From::Outside), ("java", From::OtherNamespace)];
-    let arrived = together::each(runs, |(language, from)| printed.arrives(language, from, &topic));
-    Assertion::OutsideSends.holds_if(arrived.map(drop))
+fn run_clients(release: &Release, run: &'static str) -> Result<()> {
+    let topic = create_topic(release, GROUP, TOPIC_TIMEOUT)?;
+    let samples =
+        SampleRun { release, example: "host-network", hosts: String::new(), run, account: None, authority: None };
+    let runs = [("java", Location::Outside), ("java", Location::OtherNamespace)];
+    let results = parallel::try_map(runs, |(language, location)| samples.succeeds(language, location, &topic));
+    Assertion::OutsideSends.attribute(results.map(drop))
 }

@@ -10,12 +10,12 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario};
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::report::assertion::{Assertion, Failed};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -38,7 +38,7 @@ const VALUES: [&str; 8] = [
 ];
 
 /// Longer than the interval at which a broker writes its checkpoint.
-const QUIET: Duration = Duration::from_secs(75);
+const IDLE_TIME: Duration = Duration::from_secs(75);
 
 /// 48 bytes per message must exceed what is written between the idle period and the kill: 500 messages of 500 bytes.
 const MESSAGES: u32 = 8_000;
@@ -46,41 +46,41 @@ const MESSAGES: u32 = 8_000;
 /// In a group of three, some broker is master for the second time by the fourth failure.
 const ROUNDS: usize = 4;
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.own("defect", &VALUES, measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.install_dedicated("defect", &VALUES, measured)?;
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(5))?;
-    let mut came_back = BTreeSet::new();
+    let mut restarted = BTreeSet::new();
     for _ in 0..ROUNDS {
-        traffic.pause(QUIET)?;
-        traffic.flows()?;
+        traffic.pause(IDLE_TIME)?;
+        traffic.await_progress()?;
         let (_, pod) = faults::leader(&release, GROUP)?;
-        traffic.fault(&format!("kill -9 {}", pod.name))?;
+        traffic.record_fault(&format!("kill -9 {}", pod.name))?;
         faults::kill_and_await_restart(&release, &pod)?;
-        faults::whole(&release, GROUP, 3)?;
-        if !came_back.insert(pod.name.clone()) {
+        faults::await_healthy(&release, GROUP, 3)?;
+        if !restarted.insert(pod.name.clone()) {
             break;
         }
     }
-    traffic.flows()?;
-    let ended = traffic.settle(measured);
-    stage.end(&release)?;
-    is_lost(ended)
+    traffic.await_progress()?;
+    let result = traffic.verify(measured);
+    harness.delete_release(&release)?;
+    expect_loss(result)
 }
 
 /// Succeeds only if messages were lost. Otherwise the bug is fixed, and the rule that rejects this version can be
 /// removed.
-fn is_lost(ended: Result<()>) -> Result<()> {
-    let Err(error) = ended else {
+fn expect_loss(result: Result<()>) -> Result<()> {
+    let Err(error) = result else {
         return Assertion::KnownDefect.check(false, || {
             "DLedger on 5.5.0 lost nothing: see whether apache/rocketmq has mended it, then change rule \
              dledger-message-loss"
                 .to_owned()
         });
     };
-    match Failed::of(&error) {
+    match Failed::assertion_of(&error) {
         Some(Assertion::NothingLost | Assertion::PositionsOnce) => {
-            say(&format!("as known: {error:#}"));
+            log_progress(&format!("as known: {error:#}"));
             Ok(())
         }
         _ => Err(error),

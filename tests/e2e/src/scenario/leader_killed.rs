@@ -3,10 +3,10 @@
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
@@ -24,23 +24,23 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO
     )
     .in_long_runs();
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
     let (leader, pod) = faults::leader(release, GROUP)?;
-    traffic.fault(&format!("kill -9 {}", pod.name))?;
-    pod.hold();
+    traffic.record_fault(&format!("kill -9 {}", pod.name))?;
+    pod.block_restart();
     pod.kill();
-    faults::other_leader(release, GROUP, &leader)?;
-    traffic.flows()?;
-    pod.release();
-    faults::whole(release, GROUP, 3)?;
+    faults::await_failover(release, GROUP, &leader)?;
+    traffic.await_progress()?;
+    pod.allow_restart();
+    faults::await_healthy(release, GROUP, 3)?;
     let (_, pod) = faults::leader(release, GROUP)?;
-    traffic.fault(&format!("kill -9 {} with restart", pod.name))?;
+    traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
     faults::kill_and_await_restart(release, &pod)?;
-    traffic.flows()?;
-    faults::whole(release, GROUP, 3)?;
-    traffic.settle(measured)
+    traffic.await_progress()?;
+    faults::await_healthy(release, GROUP, 3)?;
+    traffic.verify(measured)
 }

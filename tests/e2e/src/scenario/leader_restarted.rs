@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use anyhow::{Result, bail};
 
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-restarted",
@@ -27,27 +27,31 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 /// In a group of three, some broker is master for the second time by the fourth failure.
 const ROUNDS: usize = 4;
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    let mut came_back = BTreeSet::new();
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    let mut restarted = BTreeSet::new();
     for round in 0..ROUNDS {
-        traffic.flows()?;
+        traffic.await_progress()?;
         let (_, pod) = faults::leader(release, GROUP)?;
-        let again = !came_back.insert(pod.name.clone());
+        let again = !restarted.insert(pod.name.clone());
         if round == 0 {
-            traffic.fault(&format!("SIGTERM {}", pod.name))?;
-            faults::stop_and_await_successor(release, &pod, measured)?;
+            traffic.record_fault(&format!("SIGTERM {}", pod.name))?;
+            faults::stop_and_await_replacement(release, &pod, measured)?;
         } else {
-            traffic.fault(&format!("kill -9 {}{}", pod.name, if again { ", which had come back" } else { "" }))?;
+            traffic.record_fault(&format!(
+                "kill -9 {}{}",
+                pod.name,
+                if again { ", which had come back" } else { "" }
+            ))?;
             faults::kill_and_await_restart(release, &pod)?;
         }
-        traffic.flows()?;
-        faults::whole(release, GROUP, 3)?;
+        traffic.await_progress()?;
+        faults::await_healthy(release, GROUP, 3)?;
         if again {
-            return traffic.settle(measured);
+            return traffic.verify(measured);
         }
     }
     bail!("no broker led twice within {ROUNDS} failures of a group of three")

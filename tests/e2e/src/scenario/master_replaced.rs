@@ -2,38 +2,38 @@
 
 use anyhow::Result;
 
+use super::harness::{GROUP, Harness};
 use super::placement::drain_nodes;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
-use crate::report::measured::Measured;
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "master-replaced",
     about: "real nodes: the master's Pod is deleted, the next master is killed, and the node of the third is drained",
     extent: Extent::Always,
-    tools: &[FIVE, Tool::RealNodes],
+    tools: &[ROCKETMQ_5, Tool::RealNodes],
     run,
 };
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
 
     let (_, master) = faults::leader(release, GROUP)?;
-    traffic.fault(&format!("kubectl delete pod {}", master.name))?;
-    faults::stop_and_await_successor(release, &master, measured)?;
-    traffic.flows()?;
-    faults::whole(release, GROUP, 3)?;
+    traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
+    faults::stop_and_await_replacement(release, &master, measured)?;
+    traffic.await_progress()?;
+    faults::await_healthy(release, GROUP, 3)?;
 
     let (_, master) = faults::leader(release, GROUP)?;
-    traffic.fault(&format!("kill -9 {}", master.name))?;
+    traffic.record_fault(&format!("kill -9 {}", master.name))?;
     faults::kill_and_await_restart(release, &master)?;
-    traffic.flows()?;
-    faults::whole(release, GROUP, 3)?;
+    traffic.await_progress()?;
+    faults::await_healthy(release, GROUP, 3)?;
 
     drain_nodes(release, &mut traffic)?;
-    traffic.settle(measured)
+    traffic.verify(measured)
 }

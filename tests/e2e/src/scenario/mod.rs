@@ -13,16 +13,17 @@ mod boot;
 mod brokers_gone;
 mod change;
 mod clients;
+mod cluster_checks;
 mod commands;
 mod controllers;
 mod coredns;
+mod credential_rotation;
 mod default_clients;
-mod desk;
+mod diagnostics;
 mod disk_full;
 mod disk_lost;
 mod disks_grown;
-mod doubted;
-mod evidence;
+mod doc_commands;
 mod faults;
 mod files_deleted;
 mod footprint;
@@ -32,17 +33,19 @@ mod gaps;
 mod groups;
 mod guide;
 mod hardened;
+pub mod harness;
 mod helm;
 mod host_network;
 mod known_defect;
 mod leader_killed;
 mod leader_restarted;
-mod linted;
+mod lint;
 mod load_balancers;
 mod manifests;
 mod master_replaced;
+mod master_suspected;
 mod message_kinds;
-mod moved;
+mod migration;
 mod mutants;
 mod native_libraries;
 mod network;
@@ -50,17 +53,15 @@ mod network_cut;
 mod node_replaced;
 mod offsets;
 mod outside;
-mod pages;
 mod partitioned;
 mod placement;
-mod planned;
+mod plan;
 mod proxies;
 mod quorum_lost;
-mod renewed;
 mod replicated;
 mod rolling_restart;
 mod services;
-pub mod stage;
+mod shell;
 mod standalone;
 mod store_emptied;
 mod survives;
@@ -68,19 +69,18 @@ mod throughput;
 mod tls_switched;
 mod topics;
 mod traffic;
-mod trial;
 mod two_groups;
-mod upgraded;
+mod upgrade;
 mod version_changed;
 
 use anyhow::{Result, bail};
 
 use crate::node::Nodes;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::report::Report;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
-use stage::Stage;
+use harness::Harness;
 
 /// One end-to-end test.
 pub struct Scenario {
@@ -92,16 +92,16 @@ pub struct Scenario {
     pub extent: Extent,
     /// The prerequisites, in addition to the Kubernetes cluster.
     pub tools: &'static [Tool],
-    pub run: fn(&mut Stage, &mut Measured) -> Result<()>,
+    pub run: fn(&mut Harness, &mut Measurements) -> Result<()>,
 }
 
 /// RocketMQ 5.5.0. For a scenario that requires it, the shared cluster runs in controller mode.
-pub const FIVE: Tool = Tool::RocketMq("5.5.0");
+pub const ROCKETMQ_5: Tool = Tool::RocketMq("5.5.0");
 
 impl Scenario {
     /// Returns the same scenario for RocketMQ 5 in controller mode.
     const fn with_controllers(self, name: &'static str, about: &'static str) -> Self {
-        Self { name, about, tools: &[FIVE], ..self }
+        Self { name, about, tools: &[ROCKETMQ_5], ..self }
     }
 
     /// Returns the same scenario, but only with `--all`.
@@ -128,8 +128,8 @@ pub const ALL: &[&Scenario] = &[
     &apply::stock::SCENARIO,
     &apply::SCENARIO,
     &apply::THOROUGH,
-    &planned::SCENARIO,
-    &linted::SCENARIO,
+    &plan::SCENARIO,
+    &lint::SCENARIO,
     &helm::SCENARIO,
     &hardened::PLACED,
     &boot::SCENARIO,
@@ -167,22 +167,22 @@ pub const ALL: &[&Scenario] = &[
     &survives::SCENARIO,
     &standalone::SCENARIO,
     &replicated::SCENARIO,
-    &doubted::SCENARIO,
+    &master_suspected::SCENARIO,
     &frozen::SCENARIO,
     &offsets::SCENARIO,
     &message_kinds::SCENARIO,
     &disk_full::SCENARIO,
     &native_libraries::SCENARIO,
-    &upgraded::SCENARIO,
-    &upgraded::WITH_COORDINATOR,
-    &upgraded::BY_HELM,
-    &upgraded::WITH_COORDINATOR_BY_HELM,
+    &upgrade::SCENARIO,
+    &upgrade::WITH_COORDINATOR,
+    &upgrade::BY_HELM,
+    &upgrade::WITH_COORDINATOR_BY_HELM,
     &change::SCENARIO,
     &version_changed::RAISED,
     &version_changed::LOWERED,
     &gaps::TWO_COPIES,
     &gaps::ONE_COPY,
-    &gaps::BESIDE_STOCK,
+    &gaps::VERSUS_STOCK,
     &default_clients::SCENARIO,
     &footprint::SCENARIO,
     &helm::boot::SCENARIO,
@@ -194,7 +194,7 @@ pub const ALL: &[&Scenario] = &[
     &host_network::SCENARIO,
     &accounts::SCENARIO,
     &accounts::CHANGED,
-    &renewed::SCENARIO,
+    &credential_rotation::SCENARIO,
     &tls_switched::SCENARIO,
     &alerts::SERIES,
     &alerts::SCENARIO,
@@ -205,58 +205,58 @@ pub const ALL: &[&Scenario] = &[
     &files_deleted::WITH_CONTROLLERS,
     &placement::TOO_MANY,
     &mutants::SCENARIO,
-    &mutants::OF_CONTROLLERS,
-    &mutants::of_accounts::SCENARIO,
+    &mutants::WITH_CONTROLLERS,
+    &mutants::security::SCENARIO,
     &hardened::SCENARIO,
     &hardened::LEFT_OUT,
     &hardened::in_place::SCENARIO,
     &known_defect::SCENARIO,
     &manifests::SCENARIO,
     &commands::SCENARIO,
-    &moved::FROM_RAFT,
-    &moved::FROM_MASTERS,
-    &moved::FROM_ACCOUNTS,
+    &migration::FROM_RAFT,
+    &migration::FROM_MASTERS,
+    &migration::FROM_ACCOUNTS,
     &groups::SCENARIO,
     &node_replaced::SCENARIO,
     &disks_grown::SCENARIO,
     &disk_lost::SCENARIO,
-    &pages::README,
-    &pages::SCENARIO,
+    &doc_commands::README,
+    &doc_commands::SCENARIO,
 ];
 
 /// Returns the named scenarios. Without names, returns the default ones, or all, for this kind of nodes.
-pub fn chosen(names: &[String], all: bool, nodes: Nodes) -> Result<Vec<&'static Scenario>> {
+pub fn select(names: &[String], all: bool, nodes: Nodes) -> Result<Vec<&'static Scenario>> {
     if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
-        let known: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();
-        bail!("no scenario `{unknown}`; the scenarios are {}", known.join(", "));
+        let valid_names: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();
+        bail!("no scenario `{unknown}`; the scenarios are {}", valid_names.join(", "));
     }
     let is_named = |scenario: &Scenario| names.iter().any(|name| name == scenario.name);
     let is_in_run = |extent| extent == Extent::Always || (all && extent == Extent::All);
-    let is_ordinary = |scenario: &Scenario| {
+    let is_default = |scenario: &Scenario| {
         names.is_empty()
             && is_in_run(scenario.extent)
             && scenario.tools.contains(&Tool::RealNodes) == (nodes == Nodes::Real)
     };
-    Ok(ALL.iter().copied().filter(|scenario| is_named(scenario) || is_ordinary(scenario)).collect())
+    Ok(ALL.iter().copied().filter(|scenario| is_named(scenario) || is_default(scenario)).collect())
 }
 
 /// Runs scenarios sequentially. After a failure, it prints diagnostics and resets the cluster.
-pub fn run_all(scenarios: &[&Scenario], stage: &mut Stage) -> Report {
+pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
     let mut report = Report::default();
     for (number, scenario) in scenarios.iter().enumerate() {
-        say(&format!("[{}/{}] {}: {}", number + 1, scenarios.len(), scenario.name, scenario.about));
-        stage.shares_five = scenario.tools.contains(&FIVE);
+        log_progress(&format!("[{}/{}] {}: {}", number + 1, scenarios.len(), scenario.name, scenario.about));
+        harness.uses_controllers = scenario.tools.contains(&ROCKETMQ_5);
         let passed = report.run(scenario.name, |measured| {
-            let done = (scenario.run)(stage, measured);
-            stage.note(measured);
-            done.and_then(|()| stage.check())
+            let result = (scenario.run)(harness, measured);
+            harness.record_kubelet_data(measured);
+            result.and_then(|()| harness.check())
         });
         if !passed {
-            stage.abandon(scenario.name);
+            harness.clean_up_after_failure(scenario.name);
         }
     }
-    for image in stage.world.kubelet.not_runnable() {
-        say(&format!("not runnable, no artifact can be had: {image}"));
+    for image in harness.testbed.kubelet.not_runnable() {
+        log_progress(&format!("not runnable, no artifact can be had: {image}"));
     }
     report
 }
@@ -276,22 +276,22 @@ mod tests {
     }
 
     #[test]
-    fn the_pages_name_every_scenario_once() {
-        let mut wanted: Vec<&str> = ALL.iter().map(|scenario| scenario.name).collect();
-        wanted.sort_unstable();
+    fn docs_list_every_scenario_once() {
+        let mut expected: Vec<&str> = ALL.iter().map(|scenario| scenario.name).collect();
+        expected.sort_unstable();
         for page in ["e2e.md", "zh/e2e.md"] {
             let table = section(page, "scenarios");
             let mut named: Vec<&str> = table.split('`').skip(1).step_by(2).collect();
             named.sort_unstable();
-            assert_eq!(named, wanted, "docs/{page}");
+            assert_eq!(named, expected, "docs/{page}");
         }
     }
 
     #[test]
-    fn another_version_is_fetched_for_those_who_ask_for_it() {
+    fn rocketmq_5_is_fetched_only_if_required() {
         let is_fetched = |names: &[&str], all: bool| {
             let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
-            chosen(&names, all, Nodes::Simulated)
+            select(&names, all, Nodes::Simulated)
                 .unwrap()
                 .iter()
                 .any(|scenario| scenario.tools.contains(&Tool::RocketMq("5.5.0")))
@@ -300,11 +300,11 @@ mod tests {
     }
 
     #[test]
-    fn a_name_that_is_none_is_refused_with_those_that_are() {
-        let error = chosen(&["boots".to_owned()], false, Nodes::Simulated).err().unwrap().to_string();
+    fn an_unknown_name_is_rejected_with_the_valid_names() {
+        let error = select(&["boots".to_owned()], false, Nodes::Simulated).err().unwrap().to_string();
         assert!(error.contains("no scenario `boots`") && error.contains("boot, "), "{error}");
-        assert!(chosen(&[], false, Nodes::Simulated).unwrap().iter().all(|scenario| scenario.extent == Extent::Always));
-        let all = [Nodes::Simulated, Nodes::Real].map(|nodes| chosen(&[], true, nodes).unwrap()).concat();
+        assert!(select(&[], false, Nodes::Simulated).unwrap().iter().all(|scenario| scenario.extent == Extent::Always));
+        let all = [Nodes::Simulated, Nodes::Real].map(|nodes| select(&[], true, nodes).unwrap()).concat();
         assert!(all.len() + 4 == ALL.len() && all.iter().all(|scenario| scenario.extent != Extent::Named));
     }
 }

@@ -5,12 +5,12 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario};
 use crate::network::Host;
 use crate::release::Release;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network-cut",
@@ -30,24 +30,25 @@ pub const UNSEEN: Scenario = Scenario {
     about: "controller mode on 5.5.0: the master is partitioned from the controllers for 30 s, and no acknowledged \
             message is lost",
     extent: Extent::All,
-    tools: &[FIVE],
-    run: lose_sight,
+    tools: &[ROCKETMQ_5],
+    run: partition_from_controllers,
 };
 
-const CUT: Duration = Duration::from_secs(30);
+const PARTITION_TIME: Duration = Duration::from_secs(30);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    cut_leader(release, traffic, "is cut off", Host::cut, Host::mend, measured)
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    cut_leader(release, traffic, "is cut off", Host::disconnect, Host::reconnect, measured)
 }
 
-fn lose_sight(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
+fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
     let controllers = release.pods("controller").iter().map(|pod| pod.host()).collect::<Result<Vec<_>>>()?;
-    let traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    let (part, rejoin) = (|host: &Host| host.part(&controllers), |host: &Host| host.rejoin(&controllers));
-    cut_leader(release, traffic, "reaches no controller", part, rejoin, measured)
+    let traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    let (partition, rejoin) =
+        (|host: &Host| host.partition_from(&controllers), |host: &Host| host.rejoin(&controllers));
+    cut_leader(release, traffic, "reaches no controller", partition, rejoin, measured)
 }
 
 fn cut_leader(
@@ -55,20 +56,20 @@ fn cut_leader(
     mut traffic: Traffic,
     what: &str,
     cut: impl Fn(&Host) -> Result<()>,
-    mend: impl Fn(&Host) -> Result<()>,
-    measured: &mut Measured,
+    heal: impl Fn(&Host) -> Result<()>,
+    measured: &mut Measurements,
 ) -> Result<()> {
-    traffic.flows()?;
+    traffic.await_progress()?;
     let (leader, pod) = faults::leader(release, GROUP)?;
     let host = pod.host()?;
-    traffic.fault(&format!("{} {what} for {} s", pod.name, CUT.as_secs()))?;
+    traffic.record_fault(&format!("{} {what} for {} s", pod.name, PARTITION_TIME.as_secs()))?;
     cut(&host)?;
     let begin = Instant::now();
-    faults::other_leader(release, GROUP, &leader)?;
-    traffic.flows()?;
-    std::thread::sleep(CUT.saturating_sub(begin.elapsed()));
-    mend(&host)?;
-    faults::whole(release, GROUP, 3)?;
-    traffic.flows()?;
-    traffic.settle(measured)
+    faults::await_failover(release, GROUP, &leader)?;
+    traffic.await_progress()?;
+    std::thread::sleep(PARTITION_TIME.saturating_sub(begin.elapsed()));
+    heal(&host)?;
+    faults::await_healthy(release, GROUP, 3)?;
+    traffic.await_progress()?;
+    traffic.verify(measured)
 }

@@ -6,66 +6,66 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::guide::Guide;
-use super::stage::{GROUP, Stage, boot};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::harness::{GROUP, Harness, boot};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::manifest;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
-use crate::world::{NODES, SPARE, World};
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, SPARE, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "node-replaced",
     about: "docs/guides/replace-node.md: a node is replaced, and the broker on the new node resyncs and is needed for \
             a failover",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const PAGE: &str = "docs/guides/replace-node.md";
 
 /// The guide tells users to wait this long for topics to sync.
-const TOPICS: Duration = Duration::from_secs(10);
+const TOPIC_SYNC: Duration = Duration::from_secs(10);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let world = &stage.world;
-    let guide = Guide::open(world, PAGE)?;
-    let values = values(world)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    let guide = Guide::open(testbed, PAGE)?;
+    let values = values(testbed)?;
     let release = guide.start(&values)?;
     boot(&release, measured)?;
-    let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    traffic.flows()?;
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
     let (old, _) = NODES[1];
-    world.join_node(SPARE)?;
-    traffic.fault(&format!("{old} goes"))?;
-    guide.follow(&["leave"])?;
-    traffic.flows()?;
-    traffic.fault(&format!("{old} is back"))?;
-    world.join_node(NODES[1])?;
-    faults::whole(&release, GROUP, 3)?;
-    traffic.fault(&format!("{old} goes for good"))?;
-    guide.follow(&["leave", "claims"])?;
-    guide.write(&values.replace(old, SPARE.0))?;
-    guide.follow(&["volumes", "whole"])?;
-    let filled = release.pod(&format!("{GROUP}-1"))?;
-    Assertion::Placement.check(filled.node == SPARE.0, || format!("{} runs on {}", filled.name, filled.node))?;
-    thread::sleep(TOPICS);
+    testbed.join_node(SPARE)?;
+    traffic.record_fault(&format!("{old} goes"))?;
+    guide.run_steps(&["leave"])?;
+    traffic.await_progress()?;
+    traffic.record_fault(&format!("{old} is back"))?;
+    testbed.join_node(NODES[1])?;
+    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.record_fault(&format!("{old} goes for good"))?;
+    guide.run_steps(&["leave", "claims"])?;
+    guide.write_values(&values.replace(old, SPARE.0))?;
+    guide.run_steps(&["volumes", "whole"])?;
+    let resynced = release.pod(&format!("{GROUP}-1"))?;
+    Assertion::Placement.check(resynced.node == SPARE.0, || format!("{} runs on {}", resynced.name, resynced.node))?;
+    thread::sleep(TOPIC_SYNC);
     // From now on, a message is acknowledged only after the new broker has replicated it.
-    traffic.fault("kill -9 of the master")?;
+    traffic.record_fault("kill -9 of the master")?;
     let master = faults::kill_leader(&release, GROUP)?;
-    traffic.flows()?;
-    master.release();
-    faults::whole(&release, GROUP, 3)?;
-    traffic.settle(measured)?;
-    stage.end(&release)?;
-    world.restore_nodes()
+    traffic.await_progress()?;
+    master.allow_restart();
+    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.verify(measured)?;
+    harness.delete_release(&release)?;
+    testbed.restore_nodes()
 }
 
 /// Returns values with a local volume on each node.
-fn values(world: &World) -> Result<String> {
-    let small = std::fs::read_to_string(manifest::small_values(&world.tools))?;
+fn values(testbed: &Testbed) -> Result<String> {
+    let small = std::fs::read_to_string(manifest::small_values(&testbed.tools))?;
     let nodes = NODES.map(|(node, _)| format!("- name: {node}\n")).concat();
     let local = "\nbroker:\n  persistence:\n    type: local\n    path: /disks\n";
     Ok(small.replacen("\nbroker:\n", local, 1) + "\nnodes:\n" + &nodes)

@@ -8,24 +8,24 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 
-use super::controllers::{gather, known, no_election};
-use super::stage::{GROUP, Stage};
-use super::traffic::{ENOUGH, From, LONGEST_GAP, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
-use crate::kubelet::pods::Entry;
+use super::controllers::{colocate_master, ensure_no_election, group_state};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, MAX_GAP, MIN_MESSAGES, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::kubelet::pods::PodHandle;
 use crate::network::Host;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const FROM_NAME_SERVER: Scenario = Scenario {
     name: "master-partitioned",
     about: "controller mode on 5.5.0: the master is partitioned from its replicas and first name server; no early \
             election, no lost message",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run: from_name_server,
 };
 
@@ -46,40 +46,40 @@ pub const UNTIL_FAILOVER: Scenario = Scenario {
 };
 
 /// Longer than the replicas' timeout for an unresponsive master, shorter than the controllers'.
-const EARLY: Duration = Duration::from_secs(8);
+const PARTITION_TIME: Duration = Duration::from_secs(8);
 
 /// Replicas give up on a master after 3 to 4 s; replication connections close after 5 s.
 const BRIEF_CUTS: [Duration; 3] = [Duration::from_secs(4), Duration::from_millis(4500), Duration::from_secs(5)];
 
 /// An election that was decided during a partition can still be requested this long after it has healed.
-const AFTERMATH: Duration = Duration::from_secs(15);
+const SETTLE_TIME: Duration = Duration::from_secs(15);
 
 const ROUNDS: usize = 2;
 
 /// Producers in each of the two client Pods.
 const SENDERS: usize = 3;
 
-fn from_name_server(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let clients = Clients::connect(stage.three_nodes(measured)?)?;
+fn from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let clients = Clients::connect(harness.shared_cluster(measured)?)?;
     let release = clients.release;
     for _ in 0..ROUNDS {
         clients.under_load("the master loses its replicas and first name server", measured, |master| {
-            let epoch = known(release, GROUP)?.master_epoch;
+            let epoch = group_state(release, GROUP)?.master_epoch;
             let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
             let unreachable = hosts(replicas.chain(release.pods("namesrv").into_iter().take(1)))?;
             partition(&[master.host()?], &unreachable, || {
-                sleep(EARLY);
-                no_election(release, epoch, "although the master reached the controllers and two name servers")
+                sleep(PARTITION_TIME);
+                ensure_no_election(release, epoch, "although the master reached the controllers and two name servers")
             })
         })?;
     }
     Ok(())
 }
 
-fn briefly(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let clients = Clients::connect(stage.three_nodes(measured)?)?;
+fn briefly(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let clients = Clients::connect(harness.shared_cluster(measured)?)?;
     for cut in BRIEF_CUTS {
-        gather(clients.release)?;
+        colocate_master(clients.release)?;
         clients.under_load(&format!("the master's node is cut off for {cut:?}"), measured, |master| {
             let wait = || {
                 sleep(cut);
@@ -91,14 +91,14 @@ fn briefly(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
     Ok(())
 }
 
-fn until_failover(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let clients = Clients::connect(stage.three_nodes(measured)?)?;
-    let epoch = || known(clients.release, GROUP).map(|group| group.master_epoch);
+fn until_failover(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let clients = Clients::connect(harness.shared_cluster(measured)?)?;
+    let epoch = || group_state(clients.release, GROUP).map(|group| group.master_epoch);
     for _ in 0..ROUNDS {
         clients.under_load("the master is cut off until the failover", measured, |master| {
             let before = epoch()?;
-            let failover = || wait_for("failover", LONGEST_GAP, || Ok((epoch()? > before).then_some(())));
-            clients.isolate(|pod| pod.uid == master.uid, || Assertion::OneLeader.holds_if(failover()))
+            let failover = || wait_for("failover", MAX_GAP, || Ok((epoch()? > before).then_some(())));
+            clients.isolate(|pod| pod.uid == master.uid, || Assertion::OneLeader.attribute(failover()))
         })?;
     }
     Ok(())
@@ -115,8 +115,8 @@ struct Clients<'a> {
 
 impl<'a> Clients<'a> {
     fn connect(release: &'a Release) -> Result<Self> {
-        let remote = Traffic::connect(release, GROUP, &From::Inside)?;
-        let local = Traffic::join(release, remote.topic(), &From::with_defaults(release))?;
+        let remote = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
+        let local = Traffic::join(release, remote.topic(), &ClientKind::with_defaults(release))?;
         // Each JVM loads the client library now, before the other one's producers take the CPU.
         remote.await_first_message()?;
         local.await_first_message()?;
@@ -124,45 +124,51 @@ impl<'a> Clients<'a> {
     }
 
     /// Injects a fault while both clients send without pause, then reads every acknowledged message back.
-    fn under_load(&self, name: &str, measured: &mut Measured, fault: impl FnOnce(&Entry) -> Result<()>) -> Result<()> {
+    fn under_load(
+        &self,
+        name: &str,
+        measured: &mut Measurements,
+        fault: impl FnOnce(&PodHandle) -> Result<()>,
+    ) -> Result<()> {
         let release = self.release;
         let loads =
             [(&self.remote, self.remote.load(GROUP, SENDERS)?), (&self.local, self.local.load(GROUP, SENDERS)?)];
         let sending = || {
             loads.iter().try_for_each(|(client, topics)| {
-                let seen = client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), ENOUGH, LONGEST_GAP);
-                Assertion::Gap.holds_if(seen).map(drop)
+                let seen = client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), MIN_MESSAGES, MAX_GAP);
+                Assertion::Gap.attribute(seen).map(drop)
             })
         };
         sending()?;
-        let before = known(release, GROUP)?.master_epoch;
+        let before = group_state(release, GROUP)?.master_epoch;
         let (_, master) = faults::leader(release, GROUP)?;
-        say(name);
+        log_progress(name);
         let injected = fault(&master);
-        sleep(AFTERMATH);
-        faults::whole(release, GROUP, 3)?;
+        sleep(SETTLE_TIME);
+        faults::await_healthy(release, GROUP, 3)?;
         sending()?;
-        let elections = known(release, GROUP)?.master_epoch - before;
+        let elections = group_state(release, GROUP)?.master_epoch - before;
         measured.notes.push(format!("{name}: {elections} elections"));
         let audits = loads.iter().map(|(client, topics)| client.end_load(topics).map(drop));
         assertion::all(audits.chain([injected])).context(name.to_owned())
     }
 
     /// Partitions some Pods from the other Pods and from the remote client, while `meanwhile` runs.
-    fn isolate(&self, is_isolated: impl Fn(&Entry) -> bool, meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
-        let servers = ["broker", "controller", "namesrv"].into_iter().flat_map(|part| self.release.pods(part));
+    fn isolate(&self, is_isolated: impl Fn(&PodHandle) -> bool, meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
+        let servers =
+            ["broker", "controller", "namesrv"].into_iter().flat_map(|component| self.release.pods(component));
         let (isolated, others): (Vec<_>, Vec<_>) = servers.partition(|pod| is_isolated(pod));
         partition(&hosts(isolated)?, &[hosts(others)?, vec![self.remote.host()?]].concat(), meanwhile)
     }
 }
 
-fn hosts(pods: impl IntoIterator<Item = Arc<Entry>>) -> Result<Vec<Arc<Host>>> {
+fn hosts(pods: impl IntoIterator<Item = Arc<PodHandle>>) -> Result<Vec<Arc<Host>>> {
     pods.into_iter().map(|pod| pod.host()).collect()
 }
 
 /// Drops all packets between two sets of hosts, for as long as `meanwhile` runs.
 fn partition(side: &[Arc<Host>], rest: &[Arc<Host>], meanwhile: impl FnOnce() -> Result<()>) -> Result<()> {
-    side.iter().try_for_each(|host| host.part(rest))?;
+    side.iter().try_for_each(|host| host.partition_from(rest))?;
     let result = meanwhile();
     side.iter().try_for_each(|host| host.rejoin(rest))?;
     result

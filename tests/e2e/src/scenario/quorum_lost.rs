@@ -5,11 +5,11 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario};
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "quorum-lost",
@@ -20,29 +20,29 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 /// How long the master may still acknowledge messages that were already replicated.
-const ECHO: Duration = Duration::from_secs(5);
+const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 
 const WITHOUT_QUORUM: Duration = Duration::from_secs(15);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
     let (_, leader) = faults::leader(release, GROUP)?;
     let followers: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.uid != leader.uid).collect();
-    traffic.fault("both followers are killed")?;
+    traffic.record_fault("both followers are killed")?;
     for pod in &followers {
-        pod.hold();
+        pod.block_restart();
         pod.kill();
     }
-    std::thread::sleep(ECHO);
-    let acknowledged = traffic.rests(WITHOUT_QUORUM)?;
+    std::thread::sleep(IN_FLIGHT_TIME);
+    let acknowledged = traffic.acknowledged_during(WITHOUT_QUORUM)?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one member of three"))?;
     for pod in &followers {
-        pod.release();
+        pod.allow_restart();
     }
-    traffic.flows()?;
-    faults::whole(release, GROUP, 3)?;
-    traffic.settle(measured)
+    traffic.await_progress()?;
+    faults::await_healthy(release, GROUP, 3)?;
+    traffic.verify(measured)
 }

@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::stage::{GROUP, Stage, boot_groups};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::harness::{GROUP, Harness, await_groups};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -18,48 +18,48 @@ pub const SCENARIO: Scenario = Scenario {
     about: "replicated.yaml on 5.5.0: a group serves reads without its master, and rejects every send without its \
             replicas",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const MESSAGES: u32 = 1_000;
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
     let arguments = ["-f", "examples/replicated.yaml", "--set", "broker.groups=1"];
-    let release = Release::install(&stage.world, "replicated", &arguments)?;
-    boot_groups(&release, &[GROUP], 3, measured)?;
-    let traffic = Traffic::connect(&release, GROUP, &From::Inside)?;
+    let release = Release::install(&harness.testbed, "replicated", &arguments)?;
+    await_groups(&release, &[GROUP], 3, measured)?;
+    let traffic = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGES), || sent.errors_text())?;
+    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGES), || sent.summary())?;
     let master = release.pod(&format!("{GROUP}-0"))?;
-    master.hold();
+    master.block_restart();
     master.kill();
-    traffic.reads(MESSAGES)?;
-    let refused = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
-    Assertion::Quorum.check(refused.acknowledged == 0, || "a message was taken without a master".to_owned())?;
+    traffic.await_consumed(MESSAGES)?;
+    let rejected = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
+    Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
     let replicas = [1, 2].map(|ordinal| release.pod(&format!("{GROUP}-{ordinal}")));
     let replicas: Vec<_> = replicas.into_iter().collect::<Result<_>>()?;
     for pod in &replicas {
-        pod.hold();
+        pod.block_restart();
         pod.kill();
     }
-    master.release();
-    let ready = wait_for("master", Duration::from_mins(2), || Ok(master.view().is_ready.then_some(())));
-    Assertion::Ready.holds_if(ready)?;
+    master.allow_restart();
+    let ready = wait_for("master", Duration::from_mins(2), || Ok(master.snapshot().is_ready.then_some(())));
+    Assertion::Ready.attribute(ready)?;
     let alone = traffic.driver().send(traffic.topic(), 3, Duration::ZERO, Duration::from_mins(1))?;
     let is_told = alone.acknowledged == 0 && alone.other_statuses.is_empty();
-    Assertion::Quorum.check(is_told, || format!("no replica, and not only errors: {}", alone.errors_text()))?;
+    Assertion::Quorum.check(is_told, || format!("no replica, and not only errors: {}", alone.summary()))?;
     for pod in &replicas {
-        pod.release();
+        pod.allow_restart();
     }
-    faults::whole(&release, GROUP, 3)?;
+    faults::await_healthy(&release, GROUP, 3)?;
     traffic.driver().produce(traffic.topic(), Duration::from_millis(5), None)?;
-    traffic.flows()?;
+    traffic.await_progress()?;
     let more = traffic.driver().stop_producing(traffic.topic())?;
     let read = audit(traffic.driver(), traffic.topic(), &[more.file], Duration::from_mins(1))?;
-    measured.note_account(&read.account);
-    Assertion::NothingLost.check(read.account.lost.is_empty(), || read.account.lost_text())?;
-    stage.end(&release)
+    measured.record_reconciliation(&read.reconciliation);
+    Assertion::NothingLost.check(read.reconciliation.lost.is_empty(), || read.reconciliation.describe_lost())?;
+    harness.delete_release(&release)
 }

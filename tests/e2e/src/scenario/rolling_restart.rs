@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use anyhow::Result;
 
 use super::faults;
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario};
-use crate::plane::Rollouts;
-use crate::progress::say;
+use crate::control_plane::RolloutBehaviour;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "rolling-restart",
@@ -28,53 +28,55 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
          that is down",
 );
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let release = stage.three_nodes(measured)?;
-    let world = &release.world;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.shared_cluster(measured)?;
+    let testbed = &release.testbed;
     let before: BTreeSet<String> = release.pods("broker").iter().map(|pod| pod.uid.clone()).collect();
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    let is_five = !release.pods("controller").is_empty();
-    if is_five {
-        world.plane.roll_out(&world.tools.kubernetes, Rollouts::Older)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    let has_controllers = !release.pods("controller").is_empty();
+    if has_controllers {
+        testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Legacy)?;
         one_is_down(release, &mut traffic)?;
     }
-    for part in ["namesrv", "controller", "broker"] {
-        if release.pods(part).is_empty() {
+    for component in ["namesrv", "controller", "broker"] {
+        if release.pods(component).is_empty() {
             continue;
         }
-        traffic.fault(&format!("rollout restart of {part}"))?;
-        faults::restart(release, part)?;
-        traffic.flows()?;
+        traffic.record_fault(&format!("rollout restart of {component}"))?;
+        faults::restart(release, component)?;
+        traffic.await_progress()?;
     }
-    faults::whole(release, GROUP, 3)?;
-    traffic.flows()?;
-    world.plane.roll_out(&world.tools.kubernetes, Rollouts::Usual)?;
+    faults::await_healthy(release, GROUP, 3)?;
+    traffic.await_progress()?;
+    testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Current)?;
     let text = format!("the client after its own retries: {}", traffic.errors()?);
-    say(&text);
+    log_progress(&text);
     measured.notes.push(text);
-    let left = release.pods("broker").into_iter().filter(|pod| before.contains(&pod.uid)).count();
-    Assertion::Ready.check(left == 0, || format!("{left} brokers were not restarted"))?;
+    let not_restarted = release.pods("broker").into_iter().filter(|pod| before.contains(&pod.uid)).count();
+    Assertion::Ready.check(not_restarted == 0, || format!("{not_restarted} brokers were not restarted"))?;
     // RocketMQ 5.5.0 leaves the `abort` file if a message arrives during shutdown. The next start then rechecks the
     // last files.
-    let may_abort = is_five;
+    let may_abort = has_controllers;
     for uid in &before {
-        let ended = world.kubelet.ended(uid);
-        let is_clean = ended.as_ref().is_some_and(|ended| ended.exit_code == 143 && (may_abort || !ended.left_abort));
-        Assertion::CleanStop.check(is_clean, || format!("a broker ended like this: {ended:?}"))?;
+        let termination = testbed.kubelet.last_termination(uid);
+        let is_clean = termination
+            .as_ref()
+            .is_some_and(|termination| termination.exit_code == 143 && (may_abort || !termination.left_abort));
+        Assertion::CleanStop.check(is_clean, || format!("a broker ended like this: {termination:?}"))?;
     }
-    traffic.settle(measured)
+    traffic.verify(measured)
 }
 
 /// Checks that the restart procedure of docs/modes.md blocks while a broker is down, and that sending continues.
 fn one_is_down(release: &Release, traffic: &mut Traffic) -> Result<()> {
     let missing = release.pod(&format!("{GROUP}-0"))?;
-    traffic.fault(&format!("{} is down, and a restart waits for it", missing.name))?;
-    missing.hold();
+    traffic.record_fault(&format!("{} is down, and a restart waits for it", missing.name))?;
+    missing.block_restart();
     missing.kill();
-    Assertion::Rollout.holds_if(faults::is_waited_for(release, "broker"))?;
-    traffic.flows()?;
-    missing.release();
+    Assertion::Rollout.attribute(faults::ensure_rollout_blocks(release, "broker"))?;
+    traffic.await_progress()?;
+    missing.allow_restart();
     Ok(())
 }

@@ -8,31 +8,32 @@ use anyhow::{Context, Result};
 use crate::process::wait_for;
 use crate::release::Release;
 
-const PUBLISHED: Duration = Duration::from_secs(20);
+const PUBLISH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Checks that each `NodePort` Service named after a Pod has that Pod as its only endpoint.
 ///
 /// Sending alone would not detect a Service that selects the whole group: clients retry after reaching the wrong
 /// broker.
-pub fn lead_home(release: &Release) -> Result<()> {
-    let is_open = |object: &&serde_json::Value| object["kind"] == "Service" && object["spec"]["type"] == "NodePort";
-    let names = release.objects.iter().filter(is_open).filter_map(|object| object["metadata"]["name"].as_str());
+pub fn check_pod_services(release: &Release) -> Result<()> {
+    let is_node_port =
+        |object: &&serde_json::Value| object["kind"] == "Service" && object["spec"]["type"] == "NodePort";
+    let names = release.objects.iter().filter(is_node_port).filter_map(|object| object["metadata"]["name"].as_str());
     for name in names.filter(|name| release.pod(name).is_ok()) {
         let mut seen = BTreeSet::new();
-        let found = wait_for("Service with this one Pod", PUBLISHED, || {
-            let own = release.pod(name)?.view().address.map(|address| address.to_string());
-            seen = behind(release, name)?;
-            Ok((own.is_some() && seen.iter().eq(own.iter())).then_some(()))
+        let outcome = wait_for("Service with this one Pod", PUBLISH_TIMEOUT, || {
+            let pod_address = release.pod(name)?.snapshot().address.map(|address| address.to_string());
+            seen = endpoints(release, name)?;
+            Ok((pod_address.is_some() && seen.iter().eq(pod_address.iter())).then_some(()))
         });
-        found.with_context(|| format!("the Service {name} leads to {seen:?}"))?;
+        outcome.with_context(|| format!("the Service {name} leads to {seen:?}"))?;
     }
     Ok(())
 }
 
 /// Returns the endpoint addresses of a Service.
-fn behind(release: &Release, service: &str) -> Result<BTreeSet<String>> {
-    let slices = release.world.client().list("discovery.k8s.io/v1", "EndpointSlice", Some(&release.namespace))?;
-    let own = slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);
-    let endpoints = own.flat_map(|slice| slice["endpoints"].as_array().into_iter().flatten());
+fn endpoints(release: &Release, service: &str) -> Result<BTreeSet<String>> {
+    let slices = release.testbed.client().list("discovery.k8s.io/v1", "EndpointSlice", Some(&release.namespace))?;
+    let own_slices = slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);
+    let endpoints = own_slices.flat_map(|slice| slice["endpoints"].as_array().into_iter().flatten());
     Ok(endpoints.filter_map(|endpoint| endpoint["addresses"][0].as_str()).map(str::to_owned).collect())
 }

@@ -4,30 +4,30 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::stage::{GROUP, Stage, boot_groups};
-use super::traffic::{ENOUGH, From, Traffic};
+use super::harness::{GROUP, Harness, await_groups};
+use super::traffic::{ClientKind, MIN_MESSAGES, Traffic};
 use super::{Extent, Scenario, faults};
+use crate::control_plane::disk::Disk;
+use crate::control_plane::storage::SHARED;
 use crate::kubelet::volumes::shared_path;
-use crate::plane::disk::Disk;
-use crate::plane::storage::SHARED;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit;
 use crate::rocketmq::ledger;
 use crate::tools::Tool;
 
 const MESSAGES: u32 = 600;
-const OTHER: &str = "rocketmq-broker-g1";
+const OTHER_GROUP: &str = "rocketmq-broker-g1";
 
 /// After the load, messages trickle in too slowly to fill the pages that RocketMQ waits for before a flush by default.
-const SINGLE: Duration = Duration::from_millis(200);
-const QUIET: Duration = Duration::from_secs(3);
+const TRICKLE_INTERVAL: Duration = Duration::from_millis(200);
+const TRICKLE_TIME: Duration = Duration::from_secs(3);
 
 /// The documented flush window is 500 ms. Two busy cores get more time.
-const UNFLUSHED: u64 = 1_500;
+const FLUSH_WINDOW_MS: u64 = 1_500;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "standalone",
@@ -38,35 +38,37 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let disk = Disk::over(&shared_path(&stage.world.scratch, "/volumes"), &stage.world.scratch)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let disk = Disk::mount_at(&shared_path(&harness.testbed.scratch, "/volumes"), &harness.testbed.scratch)?;
     let class = format!("broker.persistence.storageClass={SHARED}");
-    let release = Release::install(&stage.world, "standalone", &["-f", "examples/standalone.yaml", "--set", &class])?;
-    boot_groups(&release, &[GROUP, OTHER], 1, measured)?;
-    let traffic = Traffic::connect(&release, GROUP, &From::Inside)?;
+    let release =
+        Release::install(&harness.testbed, "standalone", &["-f", "examples/standalone.yaml", "--set", &class])?;
+    await_groups(&release, &[GROUP, OTHER_GROUP], 1, measured)?;
+    let traffic = Traffic::connect(&release, GROUP, &ClientKind::Inside)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGES, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::InsideSends.check(sent.acknowledged >= ENOUGH, || sent.errors_text())?;
-    traffic.driver().produce(traffic.topic(), SINGLE, None)?;
-    std::thread::sleep(QUIET);
+    Assertion::InsideSends.check(sent.acknowledged >= MIN_MESSAGES, || sent.summary())?;
+    traffic.driver().produce(traffic.topic(), TRICKLE_INTERVAL, None)?;
+    std::thread::sleep(TRICKLE_TIME);
     let broker = release.pod(&format!("{GROUP}-0"))?;
-    say(&format!("{} loses its power", broker.name));
-    broker.hold();
+    log_progress(&format!("{} loses its power", broker.name));
+    broker.block_restart();
     broker.kill();
-    wait_for("end of the broker", Duration::from_secs(20), || Ok((!broker.view().is_running).then_some(())))?;
-    disk.lose_power(broker.view().volumes.get("store").context("a broker without a store")?)?;
+    wait_for("end of the broker", Duration::from_secs(20), || Ok((!broker.snapshot().is_running).then_some(())))?;
+    disk.lose_power(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     let sent = traffic.driver().stop_producing(traffic.topic())?;
-    broker.release();
+    broker.allow_restart();
     // Meanwhile, stop the other broker gracefully.
-    let other = release.pod(&format!("{OTHER}-0"))?;
-    faults::stop_and_await_successor(&release, &other, measured)?;
-    faults::whole(&release, GROUP, 1)?;
+    let other = release.pod(&format!("{OTHER_GROUP}-0"))?;
+    faults::stop_and_await_replacement(&release, &other, measured)?;
+    faults::await_healthy(&release, GROUP, 1)?;
     let last = ledger::acknowledged(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
-    let mut account = audit(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.account;
-    let unflushed = account.lost.extract_if(.., |message| last - message.at < UNFLUSHED).count();
+    let mut reconciliation =
+        audit(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;
+    let unflushed = reconciliation.lost.extract_if(.., |message| last - message.at < FLUSH_WINDOW_MS).count();
     measured.notes.push(format!("{unflushed} messages were not yet on the disk"));
-    measured.note_account(&account);
-    Assertion::NothingLost.check(account.lost.is_empty(), || account.lost_text())?;
-    stage.end(&release)
+    measured.record_reconciliation(&reconciliation);
+    Assertion::NothingLost.check(reconciliation.lost.is_empty(), || reconciliation.describe_lost())?;
+    harness.delete_release(&release)
 }

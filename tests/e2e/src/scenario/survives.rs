@@ -8,36 +8,36 @@ use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 
 use super::hardened::stream::{self, Passes};
-use super::stage::{GROUP, Stage, boot_groups};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
-use crate::helm::{Helm, objects_of};
-use crate::kubelet::pods::Entry;
-use crate::progress::say;
+use super::harness::{GROUP, Harness, await_groups};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::helm::{Helm, parse_objects};
+use crate::kubelet::pods::PodHandle;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, Testbed};
 use crate::tools::Tool;
-use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "survives",
     about: "rmq survives correctly predicts availability, pauses and message loss for 24 pairs of cluster and failure",
     extent: Extent::All,
-    tools: &[FIVE, Tool::Helm],
+    tools: &[ROCKETMQ_5, Tool::Helm],
     run,
 };
 
 /// A single-group cluster, and the failures to inject in order.
 struct Case {
     name: &'static str,
-    author: Author,
+    source: Source,
     members: usize,
-    losses: &'static [Loss],
+    failures: &'static [Failure],
 }
 
 /// The source of the manifests.
-enum Author {
+enum Source {
     /// `rmq render` with these arguments.
     Rmq(&'static [&'static str]),
     /// A chart in the style of the original one. It allows brokers to share a node, and here they do.
@@ -46,11 +46,11 @@ enum Author {
     HardenedChart,
 }
 
-use Author::{Chart, HardenedChart, Rmq};
+use Source::{Chart, HardenedChart, Rmq};
 
 /// The Pods or nodes that fail, identified by their current role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Loss {
+enum Failure {
     Master,
     MasterAndReplica,
     Replica,
@@ -62,7 +62,7 @@ enum Loss {
     NameServersAndMaster,
 }
 
-use Loss::{
+use Failure::{
     Controllers, ControllersAndMaster, Master, MasterAndReplica, NameServersAndMaster, NodeOfMaster, NodeOfReplica,
     Replica, TwoNodes,
 };
@@ -70,9 +70,9 @@ use Loss::{
 const CASES: &[Case] = &[
     Case {
         name: "controller",
-        author: Rmq(&["-f", "examples/minimal.yaml"]),
+        source: Rmq(&["-f", "examples/minimal.yaml"]),
         members: 3,
-        losses: &[
+        failures: &[
             Master,
             Replica,
             NodeOfMaster,
@@ -86,42 +86,42 @@ const CASES: &[Case] = &[
     },
     Case {
         name: "controller, one copy",
-        author: Rmq(&["-f", "examples/minimal.yaml", "--set", "broker.acknowledge=oneCopy"]),
+        source: Rmq(&["-f", "examples/minimal.yaml", "--set", "broker.acknowledge=oneCopy"]),
         members: 3,
         // If a replica fails too, the outcome depends on which broker the controllers elect.
-        losses: &[Master, NodeOfMaster],
+        failures: &[Master, NodeOfMaster],
     },
     Case {
         name: "controllers in name servers",
-        author: Rmq(&["-f", "examples/fewer-pods.yaml"]),
+        source: Rmq(&["-f", "examples/fewer-pods.yaml"]),
         members: 3,
-        losses: &[NodeOfMaster, TwoNodes],
+        failures: &[NodeOfMaster, TwoNodes],
     },
     Case {
         name: "replicated",
-        author: Rmq(&["-f", "examples/replicated.yaml", "--set", "broker.groups=1"]),
+        source: Rmq(&["-f", "examples/replicated.yaml", "--set", "broker.groups=1"]),
         members: 3,
-        losses: &[Master, Replica, NodeOfMaster],
+        failures: &[Master, Replica, NodeOfMaster],
     },
     Case {
         name: "standalone",
-        author: Rmq(&["-f", "examples/standalone.yaml", "--set", "broker.groups=1"]),
+        source: Rmq(&["-f", "examples/standalone.yaml", "--set", "broker.groups=1"]),
         members: 1,
-        losses: &[Master, NodeOfMaster],
+        failures: &[Master, NodeOfMaster],
     },
     Case {
         name: "dledger",
-        author: Rmq(&["--set", "mode=dledger,version=4.9.7"]),
+        source: Rmq(&["--set", "mode=dledger,version=4.9.7"]),
         members: 3,
-        losses: &[NodeOfMaster, TwoNodes],
+        failures: &[NodeOfMaster, TwoNodes],
     },
-    Case { name: "a chart of others", author: Chart, members: 3, losses: &[Master, NodeOfMaster] },
-    Case { name: "the same, hardened", author: HardenedChart, members: 3, losses: &[Master, NodeOfMaster] },
+    Case { name: "a chart of others", source: Chart, members: 3, failures: &[Master, NodeOfMaster] },
+    Case { name: "the same, hardened", source: HardenedChart, members: 3, failures: &[Master, NodeOfMaster] },
 ];
 
 /// The fields of `rmq survives -o json` that this scenario verifies.
 #[derive(Debug, Deserialize)]
-struct Said {
+struct Prediction {
     sending: String,
     pause: u64,
     messages: String,
@@ -130,98 +130,101 @@ struct Said {
 }
 
 /// Extra time, because two cores are slower than the machines that the predicted pauses assume.
-const SLOW: Duration = Duration::from_secs(10);
+const SLACK: Duration = Duration::from_secs(10);
 /// How long the master may still acknowledge messages that were already replicated.
-const ECHO: Duration = Duration::from_secs(5);
-const STOPPED: Duration = Duration::from_secs(25);
+const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
+const OUTAGE_TIME: Duration = Duration::from_secs(25);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
     for (number, case) in CASES.iter().enumerate() {
-        let (release, described) = case.install(&stage.world, &format!("survives-{number}"))?;
-        boot_groups(&release, &[GROUP], case.members, measured)?;
+        let (release, input_arguments) = case.install(&harness.testbed, &format!("survives-{number}"))?;
+        await_groups(&release, &[GROUP], case.members, measured)?;
         // The chart's brokers are now scheduled on one node, so the other nodes can be uncordoned.
-        stage.world.restore_nodes()?;
-        for loss in case.losses {
-            let came = hold(&release, &described, case, *loss);
-            let came = came.with_context(|| format!("{} without {loss:?}", case.name))?;
-            say(&came);
-            measured.notes.push(came);
+        harness.testbed.restore_nodes()?;
+        for failure in case.failures {
+            let summary = check_prediction(&release, &input_arguments, case, *failure);
+            let summary = summary.with_context(|| format!("{} without {failure:?}", case.name))?;
+            log_progress(&summary);
+            measured.notes.push(summary);
         }
-        stage.world.clear_namespace(&release.namespace)?;
+        harness.testbed.force_drain_namespace(&release.namespace)?;
     }
     Ok(())
 }
 
 impl Case {
     /// Installs the cluster. Also returns the arguments that describe it to `rmq survives`.
-    fn install(&self, world: &Arc<World>, namespace: &str) -> Result<(Release, Vec<String>)> {
-        if let Rmq(arguments) = self.author {
-            let release = Assertion::ApiServer.holds_if(Release::install(world, namespace, arguments))?;
-            let described = release.arguments().to_vec();
-            return Ok((release, described));
+    fn install(&self, testbed: &Arc<Testbed>, namespace: &str) -> Result<(Release, Vec<String>)> {
+        if let Rmq(arguments) = self.source {
+            let release = Assertion::ApiServer.attribute(Release::install(testbed, namespace, arguments))?;
+            let input_arguments = release.arguments().to_vec();
+            return Ok((release, input_arguments));
         }
-        let mut manifests = stream::rendered(&Helm::three(world)?, namespace, "broker.runAsRoot=true")?;
-        if matches!(self.author, HardenedChart) {
-            manifests = stream::post_rendered(world, &manifests, Passes::All)?;
+        let mut manifests = stream::rendered(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
+        if matches!(self.source, HardenedChart) {
+            manifests = stream::post_rendered(testbed, &manifests, Passes::All)?;
         } else {
-            NODES[1..].iter().try_for_each(|(node, _)| world.cordon(node, true))?;
+            NODES[1..].iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
         }
-        world.create_open_namespace(namespace)?;
-        let file = world.scratch.path("chart.yaml");
+        testbed.create_privileged_namespace(namespace)?;
+        let file = testbed.scratch.path("chart.yaml");
         std::fs::write(&file, &manifests)?;
-        Assertion::ApiServer.holds_if(stream::apply(world, &manifests))?;
-        let release = Release::of_others(world, namespace, objects_of(world, namespace, &manifests)?);
+        Assertion::ApiServer.attribute(stream::apply(testbed, &manifests))?;
+        let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &manifests)?);
         Ok((release, vec!["-f".to_owned(), file.display().to_string()]))
     }
 }
 
 /// Injects a failure, and fails unless the outcome matches the prediction.
-fn hold(release: &Release, described: &[String], case: &Case, loss: Loss) -> Result<String> {
-    faults::whole(release, GROUP, case.members)?;
-    let away = Lost::of(release, loss)?;
-    let said = said(&release.world, described, &away.names())?;
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
+fn check_prediction(release: &Release, input_arguments: &[String], case: &Case, failure: Failure) -> Result<String> {
+    faults::await_healthy(release, GROUP, case.members)?;
+    let outage = Outage::new(release, failure)?;
+    let prediction = predict(&release.testbed, input_arguments, &outage.names())?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
     // The predicted pause is checked below.
-    traffic.longest_gap = Duration::from_mins(5);
-    traffic.flows()?;
-    traffic.fault(&format!("{}: {} away", case.name, away.names().join(" and ")))?;
-    away.take(release)?;
-    if said.sending == "goes-on" {
-        traffic.flows_within(Duration::from_secs(said.pause) + SLOW)?;
+    traffic.max_gap = Duration::from_mins(5);
+    traffic.await_progress()?;
+    traffic.record_fault(&format!("{}: {} away", case.name, outage.names().join(" and ")))?;
+    outage.begin(release)?;
+    if prediction.sending == "goes-on" {
+        traffic.await_progress_within(Duration::from_secs(prediction.pause) + SLACK)?;
     } else {
-        std::thread::sleep(ECHO);
-        let acknowledged = traffic.rests(STOPPED)?;
+        std::thread::sleep(IN_FLIGHT_TIME);
+        let acknowledged = traffic.acknowledged_during(OUTAGE_TIME)?;
         Assertion::Quorum.check(acknowledged == 0, || {
             format!("rmq says that sending stops, and {acknowledged} messages were taken")
         })?;
     }
-    away.give_back(release)?;
-    traffic.flows()?;
-    faults::whole(release, GROUP, case.members)?;
-    let mut measured = Measured::default();
-    traffic.settle(&mut measured)?;
+    outage.end(release)?;
+    traffic.await_progress()?;
+    faults::await_healthy(release, GROUP, case.members)?;
+    let mut measured = Measurements::default();
+    traffic.verify(&mut measured)?;
     // A node without a network keeps its page cache, so unflushed messages survive here.
     ensure!(
-        said.messages != "lost" || said.loss_causes == ["unflushed"],
+        prediction.messages != "lost" || prediction.loss_causes == ["unflushed"],
         "rmq says that messages are lost, and all are there"
     );
-    Ok(format!("{} without {loss:?}: sending {}, messages {}, as said", case.name, said.sending, said.messages))
+    Ok(format!(
+        "{} without {failure:?}: sending {}, messages {}, as said",
+        case.name, prediction.sending, prediction.messages
+    ))
 }
 
 /// The Pods to keep down, or the nodes to disconnect.
-enum Lost {
-    Pods(Vec<Arc<Entry>>),
+enum Outage {
+    Pods(Vec<Arc<PodHandle>>),
     Nodes(Vec<String>),
 }
 
-impl Lost {
-    fn of(release: &Release, loss: Loss) -> Result<Self> {
+impl Outage {
+    fn new(release: &Release, failure: Failure) -> Result<Self> {
         let (_, master) = faults::leader(release, GROUP)?;
         let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
         let replica = || replicas.clone().next().context("no replica");
-        let two = |part: &str| release.pods(part).into_iter().take(2);
-        Ok(match loss {
+        let two = |component: &str| release.pods(component).into_iter().take(2);
+        Ok(match failure {
             Master => Self::Pods(vec![master]),
             Replica => Self::Pods(vec![replica()?]),
             MasterAndReplica => Self::Pods(vec![replica()?, master]),
@@ -241,30 +244,30 @@ impl Lost {
         }
     }
 
-    fn take(&self, release: &Release) -> Result<()> {
+    fn begin(&self, release: &Release) -> Result<()> {
         match self {
             Self::Pods(pods) => pods.iter().for_each(|pod| {
-                pod.hold();
+                pod.block_restart();
                 pod.kill();
             }),
-            Self::Nodes(nodes) => nodes.iter().try_for_each(|node| release.world.cut_node(node))?,
+            Self::Nodes(nodes) => nodes.iter().try_for_each(|node| release.testbed.disconnect_node(node))?,
         }
         Ok(())
     }
 
-    fn give_back(&self, release: &Release) -> Result<()> {
+    fn end(&self, release: &Release) -> Result<()> {
         match self {
-            Self::Pods(pods) => pods.iter().for_each(|pod| pod.release()),
-            Self::Nodes(nodes) => nodes.iter().try_for_each(|node| release.world.mend_node(node))?,
+            Self::Pods(pods) => pods.iter().for_each(|pod| pod.allow_restart()),
+            Self::Nodes(nodes) => nodes.iter().try_for_each(|node| release.testbed.reconnect_node(node))?,
         }
         Ok(())
     }
 }
 
 /// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
-fn said(world: &World, described: &[String], names: &[String]) -> Result<Said> {
-    let mut rmq = Command::new(&world.tools.rmq);
-    rmq.current_dir(&world.tools.project).args(["survives", "-q", "-o", "json", "--without", &names.join(",")]);
-    let answer = rmq.args(described).output().context("rmq does not start")?;
-    serde_json::from_slice(&answer.stdout).with_context(|| String::from_utf8_lossy(&answer.stderr).into_owned())
+fn predict(testbed: &Testbed, input_arguments: &[String], names: &[String]) -> Result<Prediction> {
+    let mut rmq = Command::new(&testbed.tools.rmq);
+    rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json", "--without", &names.join(",")]);
+    let response = rmq.args(input_arguments).output().context("rmq does not start")?;
+    serde_json::from_slice(&response.stdout).with_context(|| String::from_utf8_lossy(&response.stderr).into_owned())
 }

@@ -6,11 +6,11 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 
 use super::faults;
-use super::gaps::{median, note};
-use super::stage::GROUP;
-use super::traffic::{From, Traffic};
+use super::gaps::{log_note, median};
+use super::harness::GROUP;
+use super::traffic::{ClientKind, Traffic};
 use crate::release::Release;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 const SENDERS: usize = 8;
 const WARM_UP: Duration = Duration::from_secs(20);
@@ -21,7 +21,7 @@ const ROUNDS: usize = 21;
 const CONFIDENCE_RANKS: [usize; 2] = [5, 15];
 
 /// Returns the median, over all rounds, of the throughput of `tuned` divided by that of `stock`.
-pub fn ratio(tuned: &Release, stock: &Release, measured: &mut Measured) -> Result<f64> {
+pub fn ratio(tuned: &Release, stock: &Release, measured: &mut Measurements) -> Result<f64> {
     let sides = [Producers::warmed_up(tuned)?, Producers::warmed_up(stock)?];
     let mut rates = [Vec::new(), Vec::new()];
     for round in 0..ROUNDS {
@@ -32,13 +32,13 @@ pub fn ratio(tuned: &Release, stock: &Release, measured: &mut Measured) -> Resul
     let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(tuned, stock)| tuned / stock).collect();
     let ratio = median(&mut ratios);
     let [tuned, stock] = rates.map(|mut rates| median(&mut rates));
-    note(
+    log_note(
         measured,
         format!("{SENDERS} producers: {tuned:.0} messages a second, and {stock:.0} with the stock configuration"),
     );
-    note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
+    log_note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
     let [low, high] = CONFIDENCE_RANKS.map(|rank| ratios[rank]);
-    note(measured, format!("throughput: the 95 % confidence interval of the median is {low:.2} to {high:.2}"));
+    log_note(measured, format!("throughput: the 95 % confidence interval of the median is {low:.2} to {high:.2}"));
     Ok(ratio)
 }
 
@@ -51,8 +51,8 @@ struct Producers<'a> {
 impl<'a> Producers<'a> {
     fn warmed_up(release: &'a Release) -> Result<Self> {
         // A replica outside the SyncStateSet is not waited for.
-        faults::whole(release, GROUP, 3)?;
-        let client = Traffic::connect(release, GROUP, &From::Inside)?;
+        faults::await_healthy(release, GROUP, 3)?;
+        let client = Traffic::connect(release, GROUP, &ClientKind::Inside)?;
         let producers = Self { topics: client.load(GROUP, SENDERS)?, client };
         producers.stop_after(WARM_UP)?;
         Ok(producers)

@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::stage::{GROUP, Stage, boot_groups};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::harness::{GROUP, Harness, await_groups};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::rocketmq::{ledger, topics};
 
 pub const SCENARIO: Scenario = Scenario {
@@ -20,55 +20,56 @@ pub const SCENARIO: Scenario = Scenario {
     about: "declared topics reach a broker that was down, a newly elected master and a new group; queue counts never \
             shrink",
     extent: Extent::All,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const GROUPS: [&str; 2] = [GROUP, "rocketmq-broker-g1"];
-const MADE: Duration = Duration::from_mins(1);
+const TIMEOUT: Duration = Duration::from_mins(1);
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let first = stage.own("topics", &["--set-json", r#"topics=[{"name":"orders","queues":6}]"#], measured)?;
-    made(&first)?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let first =
+        harness.install_dedicated("topics", &["--set-json", r#"topics=[{"name":"orders","queues":6}]"#], measured)?;
+    await_created(&first)?;
     let (_, master) = faults::leader(&first, GROUP)?;
-    let away = first.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
-    away.hold();
-    away.kill();
-    let second = first.changed(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
-    let told = || Ok(second.log_of(second.topics_job()?).contains("created topic late").then_some(()));
-    Assertion::TopicSynced.holds_if(wait_for("a topic that the master knows", MADE, told))?;
+    let down_replica = first.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
+    down_replica.block_restart();
+    down_replica.kill();
+    let second = first.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
+    let is_created = || Ok(second.pod_logs(second.topics_job()?).contains("created topic late").then_some(()));
+    Assertion::TopicSynced.attribute(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
     let master = faults::kill_leader(&second, GROUP)?;
-    let is_done = second.log_of(second.topics_job()?).contains("exist on every broker");
+    let is_done = second.pod_logs(second.topics_job()?).contains("exist on every broker");
     Assertion::TopicSynced.check(!is_done, || "the Job ended while a broker was away".to_owned())?;
-    master.release();
-    away.release();
-    made(&second)?;
+    master.allow_restart();
+    down_replica.allow_restart();
+    await_created(&second)?;
     queues(&second, "orders", 6)?;
     queues(&second, "late", 8)?;
-    let grown = second.changed(&["--set", "broker.groups=2"])?;
-    boot_groups(&grown, &GROUPS, 3, measured)?;
-    made(&grown)?;
-    both_take(&grown)?;
-    stage.end(&grown)
+    let grown = second.upgrade(&["--set", "broker.groups=2"])?;
+    await_groups(&grown, &GROUPS, 3, measured)?;
+    await_created(&grown)?;
+    both_groups_accept(&grown)?;
+    harness.delete_release(&grown)
 }
 
 /// Waits until the topics Job has created the declared topics on every broker.
-pub(super) fn made(release: &Release) -> Result<()> {
-    let (succeeded, log) = Assertion::TopicSynced.holds_if(release.topics_are_made())?;
-    log.lines().for_each(say);
+pub(super) fn await_created(release: &Release) -> Result<()> {
+    let (succeeded, log) = Assertion::TopicSynced.attribute(release.await_topics_job())?;
+    log.lines().for_each(log_progress);
     Assertion::TopicSynced.check(succeeded, || log)
 }
 
 fn queues(release: &Release, topic: &str, want: u64) -> Result<()> {
-    let found = release.cluster(|cluster| topics::queues(cluster, GROUP, topic));
-    let found = Assertion::TopicSynced.holds_if(found)?;
-    Assertion::TopicSynced.check(found == [want; 3], || format!("{topic} has {found:?} queues, not {want}"))
+    let actual = release.cluster(|cluster| topics::queues(cluster, GROUP, topic));
+    let actual = Assertion::TopicSynced.attribute(actual)?;
+    Assertion::TopicSynced.check(actual == [want; 3], || format!("{topic} has {actual:?} queues, not {want}"))
 }
 
-fn both_take(release: &Release) -> Result<()> {
-    let traffic = Traffic::join(release, "orders", &From::Inside)?;
-    let sent = traffic.driver().send("orders", 200, Duration::ZERO, MADE)?;
-    let taken: BTreeSet<String> =
+fn both_groups_accept(release: &Release) -> Result<()> {
+    let traffic = Traffic::join(release, "orders", &ClientKind::Inside)?;
+    let sent = traffic.driver().send("orders", 200, Duration::ZERO, TIMEOUT)?;
+    let accepting: BTreeSet<String> =
         ledger::acknowledged(&sent.file)?.into_iter().map(|message| message.position.broker).collect();
-    Assertion::InsideSends.check(taken.iter().eq(GROUPS), || format!("only {taken:?} took messages"))
+    Assertion::InsideSends.check(accepting.iter().eq(GROUPS), || format!("only {accepting:?} took messages"))
 }

@@ -12,57 +12,57 @@ use anyhow::{Context, Result};
 use crate::kubelet::client_container;
 use crate::network::Host;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::{FaultMeasured, Measured, Seconds};
+use crate::report::measured::{FaultImpact, Measurements, Seconds};
 use crate::rocketmq::audit::audit;
-use crate::rocketmq::driver::replies::Sent;
+use crate::rocketmq::driver::replies::ProducerStats;
 use crate::rocketmq::driver::{Driver, Options};
 use crate::rocketmq::ledger::gaps::{Fault, gaps, longest};
 use crate::rocketmq::ledger::{self};
-use crate::rocketmq::topics::{self, New};
+use crate::rocketmq::topics::{self, Metadata};
 
 /// The minimum number of acknowledged messages before and after each fault.
-pub const ENOUGH: u64 = 500;
+pub const MIN_MESSAGES: u64 = 500;
 
 /// The longest allowed interval without an acknowledgement.
-pub const LONGEST_GAP: Duration = Duration::from_mins(1);
+pub const MAX_GAP: Duration = Duration::from_mins(1);
 
 /// The limit for an external client when the master's node fails. The gap is usually 12 s, but has reached 59 s.
-pub const LONGEST_GAP_OUTSIDE: Duration = Duration::from_secs(90);
+pub const MAX_EXTERNAL_GAP: Duration = Duration::from_secs(90);
 
 /// The time for [`MIN_MESSAGES`]: eight messages per second. Starting servers use most of the two cores.
-const SLOWEST: Duration = Duration::from_mins(1);
+const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// About 150 messages per second: enough to detect a loss, and light enough for two cores.
-const PAUSE: Duration = Duration::from_millis(5);
+const SEND_INTERVAL: Duration = Duration::from_millis(5);
 
 /// The route refresh interval of the sample clients. The library's default of 30 s makes gaps up to 29 s longer.
-const POLL: Duration = Duration::from_secs(1);
-const POLL_OF_LIBRARY: Duration = Duration::from_secs(30);
+const ROUTE_REFRESH: Duration = Duration::from_secs(1);
+const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 
-const TOPIC_KNOWN: Duration = Duration::from_mins(1);
+const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// A new master may still be rebuilding its consume queues, and consumers refresh routes only periodically.
-const PATIENCE: Duration = Duration::from_mins(1);
+const READ_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A master that accepts messages makes them readable within this time.
-const DISPATCHED: Duration = Duration::from_secs(10);
+const DISPATCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The network location and settings of a client.
 #[derive(Clone, Debug)]
-pub enum From {
+pub enum ClientKind {
     /// A Pod in the release's namespace.
     Inside,
     /// An existing in-cluster application with the library's default settings.
-    Old {
+    Existing {
         /// `host:port;host:port`.
         name_servers: String,
         /// The ACL user name and password. An empty name disables authentication.
         account: [&'static str; 2],
     },
     /// A Pod in the release's namespace, with ACL and TLS.
-    Signed {
+    Secured {
         /// The ACL user name and password.
         account: [&'static str; 2],
         /// The trusted CA certificates.
@@ -77,10 +77,10 @@ pub enum From {
     },
 }
 
-impl From {
+impl ClientKind {
     /// Returns a client Pod with the library's default settings that uses the cluster's name servers.
     pub fn with_defaults(release: &Release) -> Self {
-        Self::Old { name_servers: name_servers_inside(release), account: ["", ""] }
+        Self::Existing { name_servers: name_servers_inside(release), account: ["", ""] }
     }
 }
 
@@ -90,45 +90,45 @@ pub struct Traffic<'a> {
     driver: Driver,
     topic: String,
     /// The longest allowed interval without an acknowledgement.
-    pub longest_gap: Duration,
+    pub max_gap: Duration,
     /// How many acknowledged messages may be lost.
-    pub may_lose: usize,
+    pub max_lost: usize,
     faults: Vec<Fault>,
     /// A broker group and a consumer offset that it must still have at the end.
-    kept: Option<(String, New)>,
+    idle_offset: Option<(String, Metadata)>,
     /// The network endpoint of an in-cluster client.
     host: Option<Arc<Host>>,
 }
 
 impl<'a> Traffic<'a> {
     /// Creates a topic on a broker group, and starts producing and consuming.
-    pub fn start(release: &'a Release, group: &str, from: &From) -> Result<Self> {
-        Self::connect(release, group, from)?.begin()
+    pub fn start(release: &'a Release, group: &str, kind: &ClientKind) -> Result<Self> {
+        Self::connect(release, group, kind)?.begin()
     }
 
     /// Starts producing and consuming.
     pub fn begin(self) -> Result<Self> {
-        self.driver.consume(&self.topic, &readers(&self.topic))?;
-        self.driver.produce(&self.topic, PAUSE, None)?;
+        self.driver.consume(&self.topic, &consumer_group(&self.topic))?;
+        self.driver.produce(&self.topic, SEND_INTERVAL, None)?;
         Ok(self)
     }
 
     /// Creates a topic and starts an idle client.
-    pub fn connect(release: &'a Release, group: &str, from: &From) -> Result<Self> {
-        Self::join(release, &create_topic(release, group, TOPIC_KNOWN)?, from)
+    pub fn connect(release: &'a Release, group: &str, kind: &ClientKind) -> Result<Self> {
+        Self::join(release, &create_topic(release, group, TOPIC_TIMEOUT)?, kind)
     }
 
     /// Starts an idle client for an existing topic.
-    pub fn join(release: &'a Release, topic: &str, from: &From) -> Result<Self> {
-        let (driver, host) = start_driver(release, from, &unused("client"))?;
+    pub fn join(release: &'a Release, topic: &str, kind: &ClientKind) -> Result<Self> {
+        let (driver, host) = start_driver(release, kind, &unique_name("client"))?;
         Ok(Self {
             release,
             driver,
             topic: topic.to_owned(),
-            longest_gap: LONGEST_GAP,
-            may_lose: 0,
+            max_gap: MAX_GAP,
+            max_lost: 0,
             faults: Vec::new(),
-            kept: None,
+            idle_offset: None,
             host,
         })
     }
@@ -148,56 +148,56 @@ impl<'a> Traffic<'a> {
 
     /// Sends until one message is acknowledged. On a busy machine, a client's first send can outlast its timeout.
     pub fn await_first_message(&self) -> Result<()> {
-        wait_for("first message", PATIENCE, || {
-            Ok((self.driver.send(&self.topic, 1, Duration::ZERO, PATIENCE)?.acknowledged > 0).then_some(()))
+        wait_for("first message", READ_TIMEOUT, || {
+            Ok((self.driver.send(&self.topic, 1, Duration::ZERO, READ_TIMEOUT)?.acknowledged > 0).then_some(()))
         })
     }
 
     /// Waits until [`MIN_MESSAGES`] more messages are acknowledged.
-    pub fn flows(&self) -> Result<()> {
-        self.flows_within(self.longest_gap)
+    pub fn await_progress(&self) -> Result<()> {
+        self.await_progress_within(self.max_gap)
     }
 
     /// Like [`Self::await_progress`], but the first acknowledgement must arrive within `limit`.
-    pub fn flows_within(&self, limit: Duration) -> Result<()> {
+    pub fn await_progress_within(&self, limit: Duration) -> Result<()> {
         let now = SystemTime::now();
         let first = self.driver.wait_for_acknowledged(&self.topic, now, 1, limit);
-        Assertion::Gap.holds_if(first)?;
-        let all = self.driver.wait_for_acknowledged(&self.topic, now, ENOUGH, SLOWEST);
-        Assertion::Rate.holds_if(all).map(drop)
+        Assertion::Gap.attribute(first)?;
+        let all = self.driver.wait_for_acknowledged(&self.topic, now, MIN_MESSAGES, PROGRESS_TIMEOUT);
+        Assertion::Rate.attribute(all).map(drop)
     }
 
     /// Waits until every broker of the group has the topic and the committed offset, even after losing its store.
-    pub fn topic_is_known(&self, group: &str) -> Result<()> {
-        if let Some((_, position)) = &self.kept {
-            let new = slice::from_ref(position);
-            let known = self.release.cluster(|cluster| topics::create(cluster, group, new, TOPIC_KNOWN));
-            Assertion::PositionsKept.holds_if(known)?;
+    pub fn await_topic_sync(&self, group: &str) -> Result<()> {
+        if let Some((_, offset)) = &self.idle_offset {
+            let new = slice::from_ref(offset);
+            let synced = self.release.cluster(|cluster| topics::create(cluster, group, new, TOPIC_TIMEOUT));
+            Assertion::PositionsKept.attribute(synced)?;
         }
-        make_known(self.release, group, slice::from_ref(&self.topic), TOPIC_KNOWN)
+        create_topics(self.release, group, slice::from_ref(&self.topic), TOPIC_TIMEOUT)
     }
 
     /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
     ///
     /// Another consumer must be running: RocketMQ 5.5.0 replicates offsets itself until the first consumer pulls.
-    pub fn position_is_left(&mut self, group: &str) -> Result<()> {
+    pub fn commit_idle_offset(&mut self, group: &str) -> Result<()> {
         let consumers = format!("{}-resting", self.topic);
-        let position = New::position(&self.topic, &consumers);
-        let new = [New::consumers(&consumers), position.clone()];
-        let known = self.release.cluster(|cluster| topics::create(cluster, group, &new, TOPIC_KNOWN));
-        self.kept = Some((group.to_owned(), position));
-        Assertion::PositionsKept.holds_if(known)
+        let offset = Metadata::consumer_offset(&self.topic, &consumers);
+        let new = [Metadata::consumer_group(&consumers), offset.clone()];
+        let synced = self.release.cluster(|cluster| topics::create(cluster, group, &new, TOPIC_TIMEOUT));
+        self.idle_offset = Some((group.to_owned(), offset));
+        Assertion::PositionsKept.attribute(synced)
     }
 
     /// Starts a consumer and waits until it has received `count` messages.
-    pub fn reads(&self, count: u32) -> Result<()> {
-        let group = readers(&self.topic);
+    pub fn await_consumed(&self, count: u32) -> Result<()> {
+        let group = consumer_group(&self.topic);
         self.driver.consume(&self.topic, &group)?;
-        Assertion::NothingLost.holds_if(self.driver.wait_for_received(&self.topic, &group, count.into(), PATIENCE))
+        Assertion::NothingLost.attribute(self.driver.wait_for_received(&self.topic, &group, count.into(), READ_TIMEOUT))
     }
 
     /// Sleeps, and returns how many messages were acknowledged meanwhile.
-    pub fn rests(&self, time: Duration) -> Result<u64> {
+    pub fn acknowledged_during(&self, time: Duration) -> Result<u64> {
         let now = SystemTime::now();
         std::thread::sleep(time);
         Ok(self.driver.acknowledged_since(&self.topic, now)?.acknowledged)
@@ -207,19 +207,19 @@ impl<'a> Traffic<'a> {
     pub fn pause(&self, time: Duration) -> Result<()> {
         self.driver.stop_producing(&self.topic)?;
         std::thread::sleep(time);
-        self.driver.produce(&self.topic, PAUSE, None).map(drop)
+        self.driver.produce(&self.topic, SEND_INTERVAL, None).map(drop)
     }
 
     /// Describes the failed sends so far.
     pub fn errors(&self) -> Result<String> {
         let sent = self.driver.status()?.producing.remove(&self.topic);
-        Ok(sent.context("nobody sends")?.errors_text())
+        Ok(sent.context("nobody sends")?.summary())
     }
 
     /// Starts `senders` producers at full speed, each on a new topic, and returns the topics.
     pub fn load(&self, group: &str, senders: usize) -> Result<Vec<String>> {
-        let topics: Vec<String> = (0..senders).map(|_| unused("e2e-topic")).collect();
-        make_known(self.release, group, &topics, TOPIC_KNOWN)?;
+        let topics: Vec<String> = (0..senders).map(|_| unique_name("e2e-topic")).collect();
+        create_topics(self.release, group, &topics, TOPIC_TIMEOUT)?;
         for topic in &topics {
             self.driver.produce(topic, Duration::ZERO, None)?;
         }
@@ -230,25 +230,27 @@ impl<'a> Traffic<'a> {
     ///
     /// The group must be accepting messages.
     pub fn end_load(&self, topics: &[String]) -> Result<u64> {
-        let sent: Vec<Sent> = topics.iter().map(|topic| self.driver.stop_producing(topic)).collect::<Result<_>>()?;
+        let sent: Vec<ProducerStats> =
+            topics.iter().map(|topic| self.driver.stop_producing(topic)).collect::<Result<_>>()?;
         let mut lost = Vec::new();
         for (topic, sent) in topics.iter().zip(&sent) {
-            let account = audit(&self.driver, topic, slice::from_ref(&sent.file), DISPATCHED)?.account;
-            lost.extend((!account.lost.is_empty()).then(|| account.lost_text()));
+            let reconciliation =
+                audit(&self.driver, topic, slice::from_ref(&sent.file), DISPATCH_TIMEOUT)?.reconciliation;
+            lost.extend((!reconciliation.lost.is_empty()).then(|| reconciliation.describe_lost()));
         }
         Assertion::NothingLost.check(lost.is_empty(), || lost.join("\n"))?;
         Ok(sent.iter().map(|sent| sent.acknowledged).sum())
     }
 
     /// Records that a fault is being injected now.
-    pub fn fault(&mut self, name: &str) -> Result<()> {
-        say(name);
-        self.faults.push(Fault { name: name.to_owned(), at: milliseconds(SystemTime::now())? });
+    pub fn record_fault(&mut self, name: &str) -> Result<()> {
+        log_progress(name);
+        self.faults.push(Fault { name: name.to_owned(), at: unix_millis(SystemTime::now())? });
         Ok(())
     }
 
     /// Stops producing, records the gaps, and verifies that all acknowledged messages can be read.
-    pub fn settle(self, measured: &mut Measured) -> Result<()> {
+    pub fn verify(self, measured: &mut Measurements) -> Result<()> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());
         let acknowledged: Vec<u64> = ledger::acknowledged(&sent.file)?.iter().map(|message| message.at).collect();
@@ -256,36 +258,38 @@ impl<'a> Traffic<'a> {
         measured.longest_gap = Some(Seconds::from(gap));
         for (fault, gap) in self.faults.iter().zip(gaps(&acknowledged, sent.started_ms, sent.ended_ms, &self.faults)) {
             let gap = Seconds::from(gap.length());
-            measured.faults.push(FaultMeasured { name: fault.name.clone(), gap });
+            measured.faults.push(FaultImpact { name: fault.name.clone(), gap });
         }
-        self.account_for(&sent, measured)?;
-        if let Some((group, position)) = &self.kept {
-            let is_there = self.release.cluster(|cluster| position.is_there(cluster, group));
+        self.reconcile(&sent, measured)?;
+        if let Some((group, offset)) = &self.idle_offset {
+            let exists = self.release.cluster(|cluster| offset.exists(cluster, group));
             let lost = || "consumers that rested would begin anew".to_owned();
-            Assertion::PositionsKept.holds_if(is_there).and_then(|is| Assertion::PositionsKept.check(is, lost))?;
+            Assertion::PositionsKept.attribute(exists).and_then(|is| Assertion::PositionsKept.check(is, lost))?;
         }
-        Assertion::Gap.check(gap <= self.longest_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
-        self.release.world.kubelet.check()?;
+        Assertion::Gap.check(gap <= self.max_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
+        self.release.testbed.kubelet.check()?;
         self.driver.quit()
     }
 
     /// Compares the acknowledged messages with the topic's content and with what the consumer received.
-    fn account_for(&self, sent: &Sent, measured: &mut Measured) -> Result<()> {
-        let audit = audit(&self.driver, &self.topic, slice::from_ref(&sent.file), PATIENCE)?;
-        measured.note_account(&audit.account);
-        Assertion::NothingLost.check(audit.account.lost.len() <= self.may_lose, || audit.account.lost_text())?;
+    fn reconcile(&self, sent: &ProducerStats, measured: &mut Measurements) -> Result<()> {
+        let audit = audit(&self.driver, &self.topic, slice::from_ref(&sent.file), READ_TIMEOUT)?;
+        measured.record_reconciliation(&audit.reconciliation);
+        Assertion::NothingLost
+            .check(audit.reconciliation.lost.len() <= self.max_lost, || audit.reconciliation.describe_lost())?;
         let damaged = audit.damaged;
         Assertion::NothingLost.check(damaged == 0, || format!("{damaged} messages have another body than was sent"))?;
-        let once = audit.account.positions_twice.len() <= self.may_lose && audit.account.elsewhere.is_empty();
-        Assertion::PositionsOnce.check(once, || audit.account.positions_text())?;
+        let once = audit.reconciliation.duplicate_positions.len() <= self.max_lost
+            && audit.reconciliation.misplaced.is_empty();
+        Assertion::PositionsOnce.check(once, || audit.reconciliation.describe_positions())?;
         let acknowledged = ledger::acknowledged(&sent.file)?;
-        let count = u64::try_from(acknowledged.len().saturating_sub(self.may_lose))?;
-        let given = self.driver.wait_for_received(&self.topic, &readers(&self.topic), count, PATIENCE);
-        Assertion::NothingLost.holds_if(given)?;
-        let received = self.driver.stop_consuming(&self.topic, &readers(&self.topic))?;
+        let count = u64::try_from(acknowledged.len().saturating_sub(self.max_lost))?;
+        let delivered = self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), count, READ_TIMEOUT);
+        Assertion::NothingLost.attribute(delivered)?;
+        let received = self.driver.stop_consuming(&self.topic, &consumer_group(&self.topic))?;
         measured.given_again = Some(received.all.saturating_sub(received.distinct));
         let missing = ledger::never_received(&acknowledged, &received.file)?;
-        Assertion::NothingLost.check(missing.len() <= self.may_lose, || {
+        Assertion::NothingLost.check(missing.len() <= self.max_lost, || {
             let examples = missing.iter().take(5).map(String::as_str).collect::<Vec<_>>().join(", ");
             format!("the consumer was never given {} messages: {examples}, …", missing.len())
         })?;
@@ -296,71 +300,74 @@ impl<'a> Traffic<'a> {
 
 /// Creates a topic and a consumer group, and waits until every broker of the group has both.
 pub fn create_topic(release: &Release, group: &str, limit: Duration) -> Result<String> {
-    let topic = unused("e2e-topic");
-    make_known(release, group, slice::from_ref(&topic), limit)?;
+    let topic = unique_name("e2e-topic");
+    create_topics(release, group, slice::from_ref(&topic), limit)?;
     Ok(topic)
 }
 
-fn make_known(release: &Release, group: &str, topics: &[String], limit: Duration) -> Result<()> {
-    let new: Vec<New> =
-        topics.iter().flat_map(|topic| [New::topic(topic, 4), New::consumers(&readers(topic))]).collect();
-    Assertion::TopicSynced.holds_if(release.cluster(|cluster| topics::create(cluster, group, &new, limit)))
+fn create_topics(release: &Release, group: &str, topics: &[String], limit: Duration) -> Result<()> {
+    let new: Vec<Metadata> = topics
+        .iter()
+        .flat_map(|topic| [Metadata::topic(topic, 4), Metadata::consumer_group(&consumer_group(topic))])
+        .collect();
+    Assertion::TopicSynced.attribute(release.cluster(|cluster| topics::create(cluster, group, &new, limit)))
 }
 
 /// Returns a topic's consumer group. All consumers of a group must subscribe to the same topics, so each topic has its
 /// own.
-fn readers(topic: &str) -> String {
+fn consumer_group(topic: &str) -> String {
     format!("{topic}-readers")
 }
 
-fn unused(kind: &str) -> String {
+fn unique_name(prefix: &str) -> String {
     static NEXT: AtomicU32 = AtomicU32::new(0);
-    format!("{kind}{}", NEXT.fetch_add(1, Ordering::Relaxed))
+    format!("{prefix}{}", NEXT.fetch_add(1, Ordering::Relaxed))
 }
 
-fn start_driver(release: &Release, from: &From, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
-    let world = &release.world;
+fn start_driver(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
+    let testbed = &release.testbed;
     let version = release.version();
-    let (jars, classes) = (tool(&world.tools.rocketmq, version)?, tool(&world.tools.driver, version)?);
-    let folder = world.scratch.folder(&format!("clients/{name}"))?;
-    chown(&folder, Some(client_container::USER), Some(client_container::USER))?;
-    let (namespace, host, name_servers, hosts) = match from {
-        From::Inside | From::Old { .. } | From::Signed { .. } => {
-            let host = Arc::new(world.network.add_pod(name)?);
-            let known = match from {
-                From::Old { name_servers, .. } => name_servers.clone(),
+    let (jars, classes) =
+        (for_version(&testbed.tools.rocketmq, version)?, for_version(&testbed.tools.driver, version)?);
+    let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
+    chown(&dir, Some(client_container::USER), Some(client_container::USER))?;
+    let (namespace, host, name_servers, hosts) = match kind {
+        ClientKind::Inside | ClientKind::Existing { .. } | ClientKind::Secured { .. } => {
+            let host = Arc::new(testbed.network.add_pod(name)?);
+            let addresses = match kind {
+                ClientKind::Existing { name_servers, .. } => name_servers.clone(),
                 _ => name_servers_inside(release),
             };
-            (host.namespace(), Some(host), known, String::new())
+            (host.namespace(), Some(host), addresses, String::new())
         }
-        From::Outside { name_servers, hosts } => {
-            (world.network.outside().namespace(), None, name_servers.clone(), hosts.clone())
+        ClientKind::Outside { name_servers, hosts } => {
+            (testbed.network.outside().namespace(), None, name_servers.clone(), hosts.clone())
         }
     };
-    let place = client_container::Place {
+    let config = client_container::ClientConfig {
         namespace: namespace.into(),
         hosts,
         resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
-        mounts: vec![jars.clone(), classes.clone(), folder.clone()],
-        variables: match from {
-            From::Signed { authorities, .. } => vec![over_tls(&folder, authorities)?],
+        mounts: vec![jars.clone(), classes.clone(), dir.clone()],
+        variables: match kind {
+            ClientKind::Secured { authorities, .. } => vec![tls_variable(&dir, authorities)?],
             _ => Vec::new(),
         },
     };
-    let command = client_container::java(&world.tools, &world.scratch, name, &place)?;
-    let (poll, account) = match from {
-        From::Old { account, .. } => (POLL_OF_LIBRARY, *account),
-        From::Signed { account, .. } => (POLL, *account),
-        _ => (POLL, ["", ""]),
+    let command = client_container::java(&testbed.tools, &testbed.scratch, name, &config)?;
+    let (poll, account) = match kind {
+        ClientKind::Existing { account, .. } => (DEFAULT_ROUTE_REFRESH, *account),
+        ClientKind::Secured { account, .. } => (ROUTE_REFRESH, *account),
+        _ => (ROUTE_REFRESH, ["", ""]),
     };
     let name_servers = &name_servers;
-    let options = Options { classes: &classes, jars: &jars, name_servers, folder: &folder, name, poll, account };
+    let options = Options { classes: &classes, jars: &jars, name_servers, dir: &dir, name, poll, account };
     Ok((Driver::start(command, &options)?, host))
 }
 
 /// Returns the environment variable that makes a Java client use TLS and trust only these CAs.
-fn over_tls(folder: &Path, authorities: &str) -> Result<(String, String)> {
-    let file = folder.join("authorities.crt");
+fn tls_variable(dir: &Path, authorities: &str) -> Result<(String, String)> {
+    let file = dir.join("authorities.crt");
     std::fs::write(&file, authorities)?;
     let options = ["enable=true", "test.mode.enable=false", "client.authServer=true", "client.trustCertPath="];
     let options = options.map(|option| format!("-Dtls.{option}")).join(" ");
@@ -368,7 +375,7 @@ fn over_tls(folder: &Path, authorities: &str) -> Result<(String, String)> {
 }
 
 /// Picks the client that matches the brokers' version. Older clients wait 3 s if a broker exits during a send.
-fn tool(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
+fn for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
     by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
 }
 
@@ -382,6 +389,6 @@ fn name_servers_inside(release: &Release) -> String {
 }
 
 /// Converts a time to Unix milliseconds.
-pub fn milliseconds(instant: SystemTime) -> Result<u64> {
+pub fn unix_millis(instant: SystemTime) -> Result<u64> {
     Ok(u64::try_from(instant.duration_since(SystemTime::UNIX_EPOCH)?.as_millis())?)
 }

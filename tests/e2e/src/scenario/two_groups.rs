@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use anyhow::Result;
 
-use super::stage::{Stage, boot_groups};
-use super::traffic::{From, Traffic};
+use super::harness::{Harness, await_groups};
+use super::traffic::{ClientKind, Traffic};
 use super::{Extent, Scenario, faults};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "two-groups",
@@ -21,32 +21,34 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub(super) const GROUPS: [&str; 2] = ["rocketmq-broker", "rocketmq-broker-g1"];
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let release = Release::install(&stage.world, "two-groups", &["-f", "examples/two-groups.yaml"])?;
-    boot_groups(&release, &GROUPS, 3, measured)?;
-    let (first, second) =
-        (Traffic::start(&release, GROUPS[0], &From::Inside)?, Traffic::start(&release, GROUPS[1], &From::Inside)?);
-    first.flows()?;
-    second.flows()?;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let release = Release::install(&harness.testbed, "two-groups", &["-f", "examples/two-groups.yaml"])?;
+    await_groups(&release, &GROUPS, 3, measured)?;
+    let (first, second) = (
+        Traffic::start(&release, GROUPS[0], &ClientKind::Inside)?,
+        Traffic::start(&release, GROUPS[1], &ClientKind::Inside)?,
+    );
+    first.await_progress()?;
+    second.await_progress()?;
     let (_, leader) = faults::leader(&release, GROUPS[1])?;
     let members = release.pods("broker-g1");
     let followers: Vec<_> = members.into_iter().filter(|pod| pod.uid != leader.uid).collect();
     for pod in &followers {
-        pod.hold();
+        pod.block_restart();
         pod.kill();
     }
-    first.flows()?;
-    let acknowledged = second.rests(Duration::from_secs(10))?;
+    first.await_progress()?;
+    let acknowledged = second.acknowledged_during(Duration::from_secs(10))?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one of three"))?;
-    first.flows()?;
+    first.await_progress()?;
     for pod in &followers {
-        pod.release();
+        pod.allow_restart();
     }
-    faults::whole(&release, GROUPS[1], 3)?;
-    second.flows()?;
-    second.settle(measured)?;
-    first.settle(measured)?;
-    stage.end(&release)
+    faults::await_healthy(&release, GROUPS[1], 3)?;
+    second.await_progress()?;
+    second.verify(measured)?;
+    first.verify(measured)?;
+    harness.delete_release(&release)
 }

@@ -6,50 +6,50 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::guide::{Guide, NAMESPACE};
-use super::stage::{GROUP, Stage};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const RAISED: Scenario = Scenario {
     name: "version-raised",
     about: "docs/guides/upgrade.md from RocketMQ 5.2.0 to 5.5.0 while existing clients run: no message is lost",
     extent: Extent::All,
-    tools: &[FIVE, Tool::RocketMq("5.2.0")],
-    run: |stage, measured| change(stage, measured, ["5.2.0", "5.5.0"]),
+    tools: &[ROCKETMQ_5, Tool::RocketMq("5.2.0")],
+    run: |harness, measured| change(harness, measured, ["5.2.0", "5.5.0"]),
 };
 
 pub const LOWERED: Scenario = Scenario {
     name: "version-lowered",
     about: "docs/guides/upgrade.md from RocketMQ 5.5.0 back to 5.2.0",
-    run: |stage, measured| change(stage, measured, ["5.5.0", "5.2.0"]),
+    run: |harness, measured| change(harness, measured, ["5.5.0", "5.2.0"]),
     ..RAISED
 };
 
 /// On a busy machine, `mqadmin` may leave a line empty.
-const SHOWN: Duration = Duration::from_mins(1);
+const VERSION_TIMEOUT: Duration = Duration::from_mins(1);
 
-fn change(stage: &mut Stage, measured: &mut Measured, [before, after]: [&str; 2]) -> Result<()> {
-    let release = stage.own(NAMESPACE, &["--set", &format!("version={before}")], measured)?;
-    let guide = Guide::open(&stage.world, "docs/guides/upgrade.md")?;
-    let small = fs::read_to_string(manifest::small_values(&stage.world.tools))?;
-    fs::write(guide.desk.folder.join("values.yaml"), format!("version: {after}\n{small}"))?;
-    let mut traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    let (diff, image) = (guide.printed("look")?, format!("+        image: apache/rocketmq:{after}"));
+fn change(harness: &mut Harness, measured: &mut Measurements, [before, after]: [&str; 2]) -> Result<()> {
+    let release = harness.install_dedicated(NAMESPACE, &["--set", &format!("version={before}")], measured)?;
+    let guide = Guide::open(&harness.testbed, "docs/guides/upgrade.md")?;
+    let small = fs::read_to_string(manifest::small_values(&harness.testbed.tools))?;
+    fs::write(guide.shell.dir.join("values.yaml"), format!("version: {after}\n{small}"))?;
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    let (diff, image) = (guide.step_output("look")?, format!("+        image: apache/rocketmq:{after}"));
     Assertion::Commands.check(diff.contains(&image), || format!("no {image} in\n{diff}"))?;
-    traffic.fault(&format!("version: {after}"))?;
-    guide.follow(&["apply", "wait"])?;
+    traffic.record_fault(&format!("version: {after}"))?;
+    guide.run_steps(&["apply", "wait"])?;
     let shown = format!("V{}", after.replace('.', "_"));
-    let are_changed = || Ok((guide.printed("versions")?.matches(&shown).count() == 3).then_some(()));
-    Assertion::Rollout.holds_if(wait_for(&format!("three brokers with {shown}"), SHOWN, are_changed))?;
-    faults::whole(&release, GROUP, 3)?;
-    traffic.flows()?;
-    traffic.settle(measured)?;
-    stage.end(&release)
+    let are_changed = || Ok((guide.step_output("versions")?.matches(&shown).count() == 3).then_some(()));
+    Assertion::Rollout.attribute(wait_for(&format!("three brokers with {shown}"), VERSION_TIMEOUT, are_changed))?;
+    faults::await_healthy(&release, GROUP, 3)?;
+    traffic.await_progress()?;
+    traffic.verify(measured)?;
+    harness.delete_release(&release)
 }

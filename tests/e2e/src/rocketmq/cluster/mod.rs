@@ -12,15 +12,15 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
 
-use super::remoting::{Answer, Code, Request};
+use super::remoting::{Code, Request, Response};
 
 /// The timeout of one request.
-const PATIENCE: Duration = Duration::from_secs(3);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 
-const PAUSE: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The broker ID of the master.
-const LEADER: u64 = 0;
+const MASTER_ID: u64 = 0;
 
 /// Consumer offsets by `TOPIC@GROUP` and queue.
 pub type Offsets = BTreeMap<String, BTreeMap<u32, i64>>;
@@ -31,16 +31,16 @@ pub struct Group {
     /// The advertised `host:port` of each broker, by broker ID.
     pub members: BTreeMap<u64, String>,
     /// Brokers that are registered with a negative ID, because they have not joined their group yet.
-    pub outside: Vec<String>,
+    pub unassigned: Vec<String>,
 }
 
 impl Group {
-    fn of(brokers: BTreeMap<i64, String>) -> Self {
+    fn from_brokers(brokers: BTreeMap<i64, String>) -> Self {
         let mut group = Self::default();
         for (id, address) in brokers {
             match u64::try_from(id) {
                 Ok(id) => drop(group.members.insert(id, address)),
-                Err(_) => group.outside.push(address),
+                Err(_) => group.unassigned.push(address),
             }
         }
         group
@@ -48,7 +48,7 @@ impl Group {
 
     /// Returns the address of the master.
     pub fn leader(&self) -> Option<&str> {
-        self.members.get(&LEADER).map(String::as_str)
+        self.members.get(&MASTER_ID).map(String::as_str)
     }
 }
 
@@ -56,24 +56,24 @@ impl fmt::Display for Group {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let members: Vec<String> = self.members.iter().map(|(id, address)| format!("{id}={address}")).collect();
         f.write_str(&members.join(" "))?;
-        self.outside.iter().try_for_each(|address| write!(f, " not taken in: {address}"))
+        self.unassigned.iter().try_for_each(|address| write!(f, " not taken in: {address}"))
     }
 }
 
 /// The broker groups that one name server reports, by `brokerName`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct View {
+pub struct ClusterView {
     pub groups: BTreeMap<String, Group>,
 }
 
-impl View {
+impl ClusterView {
     /// Returns the group with this name. It is empty if no broker has registered.
     pub fn group(&self, name: &str) -> Group {
         self.groups.get(name).cloned().unwrap_or_default()
     }
 }
 
-impl fmt::Display for View {
+impl fmt::Display for ClusterView {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let groups: Vec<String> = self.groups.iter().map(|(name, group)| format!("{name}: {group}")).collect();
         f.write_str(if groups.is_empty() { "no broker" } else { "" })?;
@@ -98,8 +98,8 @@ impl<'a> Cluster<'a> {
     }
 
     /// Sends a request to a broker at its advertised address.
-    pub fn ask(&self, address: &str, request: &Request) -> Result<Answer> {
-        request.send(self.address(address)?, PATIENCE).with_context(|| format!("broker {address}"))
+    pub fn request(&self, address: &str, request: &Request) -> Result<Response> {
+        request.send(self.address(address)?, REQUEST_TIMEOUT).with_context(|| format!("broker {address}"))
     }
 
     /// Returns counters and settings of a running broker.
@@ -108,7 +108,7 @@ impl<'a> Cluster<'a> {
         struct Body {
             table: BTreeMap<String, String>,
         }
-        Ok(self.ask(address, &Request::new(Code::BrokerRuntime))?.body::<Body>()?.table)
+        Ok(self.request(address, &Request::new(Code::BrokerRuntime))?.body::<Body>()?.table)
     }
 
     /// Returns a broker's consumer offsets.
@@ -118,11 +118,11 @@ impl<'a> Cluster<'a> {
         struct Body {
             offset_table: Offsets,
         }
-        Ok(self.ask(address, &Request::new(Code::AllPositions))?.body::<Body>()?.offset_table)
+        Ok(self.request(address, &Request::new(Code::AllConsumerOffsets))?.body::<Body>()?.offset_table)
     }
 
     /// Queries one name server for all broker groups.
-    pub fn view(name_server: SocketAddr) -> Result<View> {
+    pub fn view(name_server: SocketAddr) -> Result<ClusterView> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
         struct Body {
@@ -134,9 +134,9 @@ impl<'a> Cluster<'a> {
         struct Brokers {
             broker_addrs: BTreeMap<i64, String>,
         }
-        let body: Body = Request::new(Code::ClusterInfo).send(name_server, PATIENCE)?.body()?;
-        let group = |(name, brokers): (String, Brokers)| (name, Group::of(brokers.broker_addrs));
-        Ok(View { groups: body.broker_addr_table.into_iter().map(group).collect() })
+        let body: Body = Request::new(Code::ClusterInfo).send(name_server, REQUEST_TIMEOUT)?.body()?;
+        let group = |(name, brokers): (String, Brokers)| (name, Group::from_brokers(brokers.broker_addrs));
+        Ok(ClusterView { groups: body.broker_addr_table.into_iter().map(group).collect() })
     }
 
     /// Returns the broker groups in a topic's route, according to one name server.
@@ -153,7 +153,7 @@ impl<'a> Cluster<'a> {
             broker_name: String,
         }
         let request = Request::new(Code::TopicRoute).with("topic", topic);
-        let body: Body = request.send(name_server, PATIENCE)?.body()?;
+        let body: Body = request.send(name_server, REQUEST_TIMEOUT)?.body()?;
         Ok(body.queue_datas.into_iter().map(|queues| queues.broker_name).collect())
     }
 
@@ -178,20 +178,22 @@ impl<'a> Cluster<'a> {
     }
 
     /// Polls all name servers until the closure returns a value. On timeout, the error shows their last responses.
-    pub fn wait<T>(&self, what: &str, timeout: Duration, found: impl Fn(&[View]) -> Option<T>) -> Result<T> {
+    pub fn wait<T>(&self, what: &str, timeout: Duration, extract: impl Fn(&[ClusterView]) -> Option<T>) -> Result<T> {
         ensure!(!self.name_servers.is_empty(), "there is no name server to ask whether {what}");
         let begin = Instant::now();
         loop {
-            let told: Vec<Result<View>> = self.name_servers.iter().map(|server| Self::view(*server)).collect();
-            let views: Vec<View> = told.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
-            if let Some(found) = (views.len() == told.len()).then(|| found(&views)).flatten() {
-                return Ok(found);
+            let responses: Vec<Result<ClusterView>> =
+                self.name_servers.iter().map(|server| Self::view(*server)).collect();
+            let views: Vec<ClusterView> = responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
+            if let Some(extract) = (views.len() == responses.len()).then(|| extract(&views)).flatten() {
+                return Ok(extract);
             }
             if begin.elapsed() > timeout {
-                let last: Vec<String> = self.name_servers.iter().zip(&told).map(|(at, view)| line(*at, view)).collect();
+                let last: Vec<String> =
+                    self.name_servers.iter().zip(&responses).map(|(at, view)| line(*at, view)).collect();
                 bail!("it took longer than {} s until {what}; seen last:\n{}", timeout.as_secs(), last.join("\n"));
             }
-            thread::sleep(PAUSE);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 
@@ -203,7 +205,7 @@ impl<'a> Cluster<'a> {
     }
 }
 
-fn line(name_server: SocketAddr, view: &Result<View>) -> String {
+fn line(name_server: SocketAddr, view: &Result<ClusterView>) -> String {
     match view {
         Ok(view) => format!("  {name_server} tells {view}"),
         Err(error) => format!("  {name_server} tells nothing: {error:#}"),

@@ -6,14 +6,14 @@ use std::net::TcpListener;
 use super::*;
 
 /// Starts a mock name server that returns these broker tables in order, and then repeats the last one.
-fn name_server(told: &'static [&'static str]) -> SocketAddr {
+fn name_server(responses: &'static [&'static str]) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     thread::spawn(move || {
         for (number, stream) in listener.incoming().enumerate() {
             let mut stream = stream.unwrap();
             let _ = stream.read(&mut [0; 1024]).unwrap();
-            let members = told.get(number).or(told.last()).unwrap();
+            let members = responses.get(number).or(responses.last()).unwrap();
             let header = r#"{"code":0,"opaque":1,"flag":1}"#;
             let body = format!(r#"{{"brokerAddrTable":{{"b":{{"brokerAddrs":{members},"brokerName":"b"}}}}}}"#);
             let length = |count: usize| u32::try_from(count).unwrap().to_be_bytes();
@@ -36,7 +36,7 @@ fn a_leader_is_awaited_until_all_name_servers_agree() {
 }
 
 #[test]
-fn a_former_leader_is_none() {
+fn the_former_leader_is_not_accepted() {
     let servers = [name_server(&[r#"{0:"h:1",2:"h:2"}"#, r#"{0:"h:2"}"#])];
     let cluster = Cluster::new(&servers, &|_| None);
     assert_eq!(cluster.wait_for_leader("b", Some("h:1"), LONG).unwrap(), "h:2");
@@ -50,7 +50,7 @@ fn members_count_only_with_a_leader() {
 }
 
 #[test]
-fn whoever_waits_in_vain_reads_what_was_seen_last() {
+fn timeout_error_shows_the_last_responses() {
     let gone = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     let servers = [name_server(&[r#"{0:"h:1",3:"h:2"}"#]), gone];
     let cluster = Cluster::new(&servers, &|_| None);

@@ -17,15 +17,15 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::patience::Patience;
-use replies::{AcknowledgedSince, Drained, Mixture, Received, Sent, Status};
+use crate::deadline::Deadline;
+use replies::{AcknowledgedSince, ConsumerStats, Drained, MixedWorkload, ProducerStats, Status};
 
 pub mod replies;
 
 const LOGBACK: &str = include_str!("../../../java/logback.xml");
 
 /// JVM options for a small client on any supported JDK.
-const JVM: [&str; 7] = [
+const JVM_OPTIONS: [&str; 7] = [
     "-Xms32m",
     "-Xmx96m",
     "-XX:+UseSerialGC",
@@ -35,16 +35,16 @@ const JVM: [&str; 7] = [
     "--add-opens=java.base/java.lang=ALL-UNNAMED",
 ];
 
-const PAUSE: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The timeout for the first response of a JVM on a busy machine.
-const START: Duration = Duration::from_mins(1);
+const START_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The timeout for commands that do not contact the cluster.
-const PROMPT: Duration = Duration::from_secs(10);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The timeout for stopping: a producer finishes its current send, and a consumer unregisters from its brokers.
-const STOP: Duration = Duration::from_secs(30);
+const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The settings of a driver.
 #[derive(Clone, Debug)]
@@ -56,7 +56,7 @@ pub struct Options<'a> {
     /// The name server addresses, as `host:port;host:port`.
     pub name_servers: &'a str,
     /// The directory for journals and logs.
-    pub folder: &'a Path,
+    pub dir: &'a Path,
     /// Part of every message ID, so it must be unique within a scenario.
     pub name: &'a str,
     /// The route refresh interval. The library's default is 30 s.
@@ -69,18 +69,18 @@ pub struct Options<'a> {
 pub struct Driver {
     child: Child,
     input: Mutex<(u64, ChildStdin)>,
-    waiting: Waiting,
-    folder: PathBuf,
+    waiting: ReplyChannels,
+    dir: PathBuf,
 }
 
 /// The reply channels of pending commands by ID, or `None` after the driver has exited.
-type Waiting = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
+type ReplyChannels = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
 
 /// A command whose reply is outstanding.
 pub struct Pending<'a> {
     driver: &'a Driver,
     command: String,
-    answer: Receiver<Value>,
+    reply: Receiver<Value>,
 }
 
 impl Driver {
@@ -88,41 +88,41 @@ impl Driver {
     ///
     /// `command` must run `java` in the client's container. The driver's arguments are appended to it.
     pub fn start(mut command: Command, options: &Options) -> Result<Self> {
-        std::fs::create_dir_all(options.folder)?;
-        std::fs::write(options.folder.join("logback.xml"), LOGBACK)?;
+        std::fs::create_dir_all(options.dir)?;
+        std::fs::write(options.dir.join("logback.xml"), LOGBACK)?;
         command.args(arguments(options)?).stdin(Stdio::piped()).stdout(Stdio::piped());
-        command.stderr(File::create(options.folder.join("stderr.log"))?);
+        command.stderr(File::create(options.dir.join("stderr.log"))?);
         let mut child = command.spawn().with_context(|| format!("cannot start the driver by {command:?}"))?;
         let input = child.stdin.take().context("the driver has no stdin")?;
         let output = child.stdout.take().context("the driver has no stdout")?;
-        let waiting: Waiting = Arc::new(Mutex::new(Some(BTreeMap::new())));
+        let waiting: ReplyChannels = Arc::new(Mutex::new(Some(BTreeMap::new())));
         let readers = Arc::clone(&waiting);
-        thread::spawn(move || deliver(BufReader::new(output), &readers));
-        let driver = Self { child, input: Mutex::new((0, input)), waiting, folder: options.folder.to_owned() };
-        driver.call::<Status>("status", START).context("the driver does not start")?;
+        thread::spawn(move || dispatch_replies(BufReader::new(output), &readers));
+        let driver = Self { child, input: Mutex::new((0, input)), waiting, dir: options.dir.to_owned() };
+        driver.call::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
         Ok(driver)
     }
 
     /// Sends `count` messages sequentially. The timeout covers all of them.
-    pub fn send(&self, topic: &str, count: u32, pause: Duration, timeout: Duration) -> Result<Sent> {
+    pub fn send(&self, topic: &str, count: u32, pause: Duration, timeout: Duration) -> Result<ProducerStats> {
         self.call(&format!("send {topic} {count} {}", pause.as_millis()), timeout)
     }
 
     /// Starts sending continuously. `poll` overrides the producer's route refresh interval.
-    pub fn produce(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<Sent> {
+    pub fn produce(&self, topic: &str, pause: Duration, poll: Option<Duration>) -> Result<ProducerStats> {
         let poll = poll.map_or_else(String::new, |poll| format!(" {}", poll.as_millis()));
         // The first producer loads the client library.
-        self.call(&format!("produce {topic} start {}{poll}", pause.as_millis()), START)
+        self.call(&format!("produce {topic} start {}{poll}", pause.as_millis()), START_TIMEOUT)
     }
 
     /// Stops the producer that [`Self::produce`] started.
-    pub fn stop_producing(&self, topic: &str) -> Result<Sent> {
-        self.call(&format!("produce {topic} stop"), STOP)
+    pub fn stop_producing(&self, topic: &str) -> Result<ProducerStats> {
+        self.call(&format!("produce {topic} stop"), STOP_TIMEOUT)
     }
 
     /// Counts the messages that were acknowledged at or after an instant.
     pub fn acknowledged_since(&self, topic: &str, since: SystemTime) -> Result<AcknowledgedSince> {
-        self.call(&format!("acknowledged {topic} {}", milliseconds(since)?), PROMPT)
+        self.call(&format!("acknowledged {topic} {}", milliseconds(since)?), COMMAND_TIMEOUT)
     }
 
     /// Waits until `count` messages have been acknowledged since an instant.
@@ -135,78 +135,78 @@ impl Driver {
         count: u64,
         timeout: Duration,
     ) -> Result<AcknowledgedSince> {
-        let mut patience = Patience::new(timeout);
+        let mut deadline = Deadline::new(timeout);
         loop {
-            let seen = self.acknowledged_since(topic, since)?;
-            if seen.acknowledged >= count {
-                return Ok(seen);
+            let so_far = self.acknowledged_since(topic, since)?;
+            if so_far.acknowledged >= count {
+                return Ok(so_far);
             }
-            if patience.is_over() {
+            if deadline.has_expired() {
                 let producing = self.status()?.producing.remove(topic);
-                let sent = producing.map_or_else(|| "there is none".to_owned(), |sent| sent.errors_text());
-                let seen = seen.acknowledged;
+                let sent = producing.map_or_else(|| "there is none".to_owned(), |sent| sent.summary());
+                let so_far = so_far.acknowledged;
                 bail!(
-                    "{seen} messages of {count} on {topic} were acknowledged within {timeout:?}; the producer: {sent}"
+                    "{so_far} messages of {count} on {topic} were acknowledged within {timeout:?}; the producer: {sent}"
                 );
             }
-            thread::sleep(PAUSE);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 
     /// Starts a consumer in this consumer group.
-    pub fn consume(&self, topic: &str, group: &str) -> Result<Received> {
-        let start = || self.call(&format!("consume {topic} {group} start"), STOP);
+    pub fn consume(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
+        let start = || self.call(&format!("consume {topic} {group} start"), STOP_TIMEOUT);
         // On a busy machine, loading the library can exceed the 3 s timeout of the first request, so retry once.
         start().or_else(|_| start())
     }
 
     /// Starts a consumer that hangs after its first messages.
-    pub fn consume_and_hang(&self, topic: &str, group: &str) -> Result<Received> {
-        self.call(&format!("consume {topic} {group} hang"), STOP)
+    pub fn consume_and_hang(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
+        self.call(&format!("consume {topic} {group} hang"), STOP_TIMEOUT)
     }
 
     /// Waits until a consumer has received `count` distinct messages.
     pub fn wait_for_received(&self, topic: &str, group: &str, count: u64, timeout: Duration) -> Result<()> {
-        let mut patience = Patience::new(timeout);
+        let mut deadline = Deadline::new(timeout);
         loop {
             let received = self.status()?.consuming.remove(&format!("{topic} {group}"));
-            let seen = received.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
-            if seen >= count {
+            let so_far = received.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
+            if so_far >= count {
                 return Ok(());
             }
-            ensure!(!patience.is_over(), "{group} was given {seen} messages of {count} within {timeout:?}");
-            thread::sleep(PAUSE);
+            ensure!(!deadline.has_expired(), "{group} was given {so_far} messages of {count} within {timeout:?}");
+            thread::sleep(POLL_INTERVAL);
         }
     }
 
     /// Stops the consumer that [`Self::consume`] started. The driver then writes the received IDs to a file.
-    pub fn stop_consuming(&self, topic: &str, group: &str) -> Result<Received> {
-        self.call(&format!("consume {topic} {group} stop"), STOP)
+    pub fn stop_consuming(&self, topic: &str, group: &str) -> Result<ConsumerStats> {
+        self.call(&format!("consume {topic} {group} stop"), STOP_TIMEOUT)
     }
 
     /// Reads every queue of a topic from start to end. A failing broker is retried until `timeout`.
-    pub fn drain(&self, topic: &str, patience: Duration) -> Result<Drained> {
-        self.call(&format!("drain {topic} {}", patience.as_secs()), patience + Duration::from_mins(1))
+    pub fn drain(&self, topic: &str, timeout: Duration) -> Result<Drained> {
+        self.call(&format!("drain {topic} {}", timeout.as_secs()), timeout + Duration::from_mins(1))
     }
 
     /// Starts producing and consuming messages of these kinds, each on a topic named after the kind.
-    pub fn mix(&self, kinds: &[&str]) -> Result<Mixture> {
-        self.call(&format!("mixture start {}", kinds.join(",")), STOP)
+    pub fn start_mixed_workload(&self, kinds: &[&str]) -> Result<MixedWorkload> {
+        self.call(&format!("mixture start {}", kinds.join(",")), STOP_TIMEOUT)
     }
 
     /// Stops the mixed workload, and waits until all messages are consumed or `timeout` expires.
-    pub fn stop_mixing(&self, patience: Duration) -> Result<Mixture> {
-        self.call(&format!("mixture stop {}", patience.as_secs()), 3 * patience)
+    pub fn stop_mixed_workload(&self, timeout: Duration) -> Result<MixedWorkload> {
+        self.call(&format!("mixture stop {}", timeout.as_secs()), 3 * timeout)
     }
 
     /// Returns the state of the running producers and consumers.
     pub fn status(&self) -> Result<Status> {
-        self.call("status", PROMPT)
+        self.call("status", COMMAND_TIMEOUT)
     }
 
     /// Shuts the driver down gracefully.
     pub fn quit(mut self) -> Result<()> {
-        self.call::<Value>("quit", STOP)?;
+        self.call::<Value>("quit", STOP_TIMEOUT)?;
         let status = self.child.wait()?;
         ensure!(status.success(), "the driver ended with {status}");
         Ok(())
@@ -218,19 +218,19 @@ impl Driver {
 
     /// Sends a command without waiting for its reply.
     pub fn begin(&self, command: &str) -> Result<Pending<'_>> {
-        let (sender, answer) = mpsc::channel();
+        let (sender, reply) = mpsc::channel();
         let mut input = lock(&self.input);
         input.0 += 1;
         let id = input.0;
         if let Some(waiting) = lock(&self.waiting).as_mut() {
             waiting.insert(id, sender);
         }
-        writeln!(input.1, "{id} {command}").with_context(|| self.ended(command))?;
-        Ok(Pending { driver: self, command: command.to_owned(), answer })
+        writeln!(input.1, "{id} {command}").with_context(|| self.exit_message(command))?;
+        Ok(Pending { driver: self, command: command.to_owned(), reply })
     }
 
-    fn ended(&self, command: &str) -> String {
-        let log = std::fs::read_to_string(self.folder.join("stderr.log")).unwrap_or_default();
+    fn exit_message(&self, command: &str) -> String {
+        let log = std::fs::read_to_string(self.dir.join("stderr.log")).unwrap_or_default();
         let lines: Vec<&str> = log.lines().collect();
         let last = lines.get(lines.len().saturating_sub(10)..).unwrap_or_default().join("\n");
         format!("the driver ended before it answered `{command}`; its last words:\n{last}")
@@ -248,45 +248,45 @@ impl Drop for Driver {
 impl Pending<'_> {
     /// Waits for the reply.
     pub fn wait<T: DeserializeOwned>(self, timeout: Duration) -> Result<T> {
-        let Self { driver, command, answer } = self;
-        let answer = match answer.recv_timeout(timeout) {
-            Ok(answer) => answer,
+        let Self { driver, command, reply } = self;
+        let reply = match reply.recv_timeout(timeout) {
+            Ok(reply) => reply,
             Err(RecvTimeoutError::Timeout) => bail!("the driver has not answered `{command}` within {timeout:?}"),
-            Err(RecvTimeoutError::Disconnected) => return Err(anyhow!(driver.ended(&command))),
+            Err(RecvTimeoutError::Disconnected) => return Err(anyhow!(driver.exit_message(&command))),
         };
-        if answer["ok"] != Value::Bool(true) {
-            let error = answer["error"].as_str().unwrap_or("it does not say why");
+        if reply["ok"] != Value::Bool(true) {
+            let error = reply["error"].as_str().unwrap_or("it does not say why");
             bail!("the driver failed at `{command}`: {error}");
         }
-        serde_json::from_value(answer).with_context(|| format!("the answer to `{command}`"))
+        serde_json::from_value(reply).with_context(|| format!("the answer to `{command}`"))
     }
 }
 
 /// Dispatches each reply to its waiting caller, until the driver closes its stdout.
-fn deliver(output: impl BufRead, waiting: &Waiting) {
+fn dispatch_replies(output: impl BufRead, waiting: &ReplyChannels) {
     for line in output.lines().map_while(Result::ok) {
-        let Ok(answer) = serde_json::from_str::<Value>(&line) else { continue };
-        let id = answer["id"].as_str().and_then(|id| id.parse().ok());
+        let Ok(reply) = serde_json::from_str::<Value>(&line) else { continue };
+        let id = reply["id"].as_str().and_then(|id| id.parse().ok());
         let sender = id.and_then(|id: u64| lock(waiting).as_mut()?.remove(&id));
         if let Some(sender) = sender {
             // The caller may have timed out.
-            let _ = sender.send(answer);
+            let _ = sender.send(reply);
         }
     }
     *lock(waiting) = None;
 }
 
 fn arguments(options: &Options) -> Result<Vec<OsString>> {
-    let logback = options.folder.join("logback.xml");
+    let logback = options.dir.join("logback.xml");
     let property = |name: &str, value: &Path| {
         let mut argument = OsString::from(format!("-D{name}="));
         argument.push(value);
         argument
     };
-    let mut arguments: Vec<OsString> = JVM.map(OsString::from).to_vec();
+    let mut arguments: Vec<OsString> = JVM_OPTIONS.map(OsString::from).to_vec();
     arguments.extend([
-        property("driver.folder", options.folder),
-        property("user.home", options.folder),
+        property("driver.folder", options.dir),
+        property("user.home", options.dir),
         // The first two are for 4.9.x, the last one is for 5.x.
         "-Drocketmq.client.logUseSlf4j=true".into(),
         property("logback.configurationFile", &logback),
@@ -297,7 +297,7 @@ fn arguments(options: &Options) -> Result<Vec<OsString>> {
         "--name-servers".into(),
         options.name_servers.into(),
         "--folder".into(),
-        options.folder.into(),
+        options.dir.into(),
         "--name".into(),
         options.name.into(),
         "--poll-ms".into(),

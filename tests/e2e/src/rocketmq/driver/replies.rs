@@ -9,7 +9,7 @@ use serde::Deserialize;
 /// The statistics of a running or finished producer.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Sent {
+pub struct ProducerStats {
     /// The topic's journal, which lists every acknowledged message.
     pub file: PathBuf,
     /// The number of completed send attempts.
@@ -32,7 +32,7 @@ pub struct Sent {
     pub last_ms: u64,
 }
 
-impl Sent {
+impl ProducerStats {
     /// Returns the acknowledged messages per second, between the first and the last acknowledgement.
     pub fn rate(&self) -> f64 {
         let milliseconds = u32::try_from(self.last_ms.saturating_sub(self.first_ms)).unwrap_or(u32::MAX);
@@ -41,29 +41,29 @@ impl Sent {
     }
 
     /// Summarizes the sends: the acknowledged count, and each error type with its count and first message.
-    pub fn errors_text(&self) -> String {
+    pub fn summary(&self) -> String {
         let errors = self.errors.iter().map(|(kind, count)| {
             let text = self.error_texts.get(kind).map_or("", String::as_str);
             format!("{count} x {kind} ({text})")
         });
         let statuses = self.other_statuses.iter().map(|(status, count)| format!("{count} x {status}"));
-        let all: Vec<String> = errors.chain(statuses).collect();
-        let met = if all.is_empty() { "no error".to_owned() } else { all.join(", ") };
-        format!("{} of {} sends acknowledged, {met}", self.acknowledged, self.tried)
+        let entries: Vec<String> = errors.chain(statuses).collect();
+        let failures = if entries.is_empty() { "no error".to_owned() } else { entries.join(", ") };
+        format!("{} of {} sends acknowledged, {failures}", self.acknowledged, self.tried)
     }
 }
 
 /// The result of a mixed workload.
 #[derive(Clone, Debug, Deserialize)]
-pub struct Mixture {
+pub struct MixedWorkload {
     /// The statistics by message kind.
-    pub kinds: BTreeMap<String, Mixed>,
+    pub kinds: BTreeMap<String, KindStats>,
 }
 
 /// The statistics of one message kind.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Mixed {
+pub struct KindStats {
     /// The number of acknowledged messages.
     pub acknowledged: u64,
     /// The number of acknowledged messages that were never delivered.
@@ -78,7 +78,7 @@ pub struct Mixed {
     pub errors: BTreeMap<String, u64>,
 }
 
-impl fmt::Display for Mixed {
+impl fmt::Display for KindStats {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { acknowledged, lost, twice, disordered, longest_ms, errors } = self;
         write!(out, "{acknowledged} acknowledged, {lost} lost, {twice} twice, {disordered} out of order, ")?;
@@ -90,7 +90,7 @@ impl fmt::Display for Mixed {
 /// The statistics of a consumer.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Received {
+pub struct ConsumerStats {
     /// The file of distinct message IDs, which is written when the consumer stops.
     pub file: PathBuf,
     /// The number of deliveries, including redeliveries.
@@ -138,7 +138,7 @@ pub struct AcknowledgedSince {
 #[serde(rename_all = "camelCase")]
 pub struct Status {
     /// The running producers by topic.
-    pub producing: BTreeMap<String, Sent>,
+    pub producing: BTreeMap<String, ProducerStats>,
     /// The running consumers, keyed by `TOPIC GROUP`.
-    pub consuming: BTreeMap<String, Received>,
+    pub consuming: BTreeMap<String, ConsumerStats>,
 }

@@ -31,7 +31,7 @@ impl Gap {
 /// The time before the first acknowledgement is client startup, and does not count. The time after the last one counts:
 /// a producer that stops before it recovers has seen an ongoing outage.
 pub fn longest(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
-    stretches(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
+    intervals(acknowledged, started, stopped).into_iter().max_by_key(Gap::length).unwrap_or_default()
 }
 
 /// Returns the longest gap of each fault.
@@ -39,7 +39,7 @@ pub fn longest(acknowledged: &[u64], started: u64, stopped: u64) -> Gap {
 /// A gap is attributed to every fault that occurs during it or, if there is none, to the last fault before it.
 pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) -> Vec<Gap> {
     let mut longest = vec![Gap::default(); faults.len()];
-    for gap in stretches(acknowledged, started, stopped) {
+    for gap in intervals(acknowledged, started, stopped) {
         let falls_into = |fault: &Fault| (gap.begin..gap.end).contains(&fault.at);
         let latest = faults.iter().filter(|fault| fault.at <= gap.begin).map(|fault| fault.at).max();
         let is_free = !faults.iter().any(falls_into);
@@ -54,7 +54,7 @@ pub fn gaps(acknowledged: &[u64], started: u64, stopped: u64, faults: &[Fault]) 
 }
 
 /// Returns the intervals between consecutive acknowledgements, up to the time at which the producer stopped.
-fn stretches(acknowledged: &[u64], started: u64, stopped: u64) -> Vec<Gap> {
+fn intervals(acknowledged: &[u64], started: u64, stopped: u64) -> Vec<Gap> {
     let mut edges = acknowledged.to_vec();
     edges.retain(|at| (started..=stopped).contains(at));
     edges.sort_unstable();

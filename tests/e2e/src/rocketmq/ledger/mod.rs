@@ -3,8 +3,8 @@
 //! **Invariant:** every acknowledged message must be readable, but not the reverse. A message may be stored without an
 //! acknowledgement, even twice.
 
-pub mod account;
 pub mod gaps;
+pub mod reconciliation;
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -76,12 +76,12 @@ fn position(broker: &str, queue: &str, offset: &str) -> Option<Position> {
 fn records<T>(file: &Path, record: impl Fn(&[&str]) -> Option<T>) -> Result<Vec<T>> {
     let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
     // A driver that was killed or is still writing may leave an incomplete last line.
-    let whole = text.rfind('\n').and_then(|end| text.get(..end)).unwrap_or_default();
+    let complete_lines = text.rfind('\n').and_then(|end| text.get(..end)).unwrap_or_default();
     let read = |line: &str| {
         let fields: Vec<&str> = line.split('\t').collect();
         record(&fields).with_context(|| format!("{} has the line: {line}", file.display()))
     };
-    whole.lines().map(read).collect()
+    complete_lines.lines().map(read).collect()
 }
 
 #[cfg(test)]

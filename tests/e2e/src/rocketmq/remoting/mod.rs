@@ -16,19 +16,19 @@ use super::loose_json;
 pub mod tls;
 
 /// The maximum frame size of RocketMQ's client library.
-const LONGEST_FRAME: u32 = 16 * 1024 * 1024;
+const MAX_FRAME_BYTES: u32 = 16 * 1024 * 1024;
 
 /// The mask for the header length. The highest byte of that field is the serialization type.
-const HEADER_LENGTH: u32 = 0x00ff_ffff;
+const HEADER_LENGTH_MASK: u32 = 0x00ff_ffff;
 
 /// The flag bit that marks a response.
-const ANSWER: u32 = 1;
+const RESPONSE_FLAG: u32 = 1;
 
 /// RocketMQ's request codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
     /// Commits a consumer group's offset in a queue.
-    UpdatePosition = 15,
+    UpdateConsumerOffset = 15,
     /// Creates or updates a topic on one broker.
     UpdateTopic = 17,
     /// Lists a broker's topics.
@@ -38,7 +38,7 @@ pub enum Code {
     /// Returns a broker's runtime statistics.
     BrokerRuntime = 28,
     /// Returns all consumer offsets of a broker.
-    AllPositions = 43,
+    AllConsumerOffsets = 43,
     /// Stores an entry in a name server's key-value table.
     PutKeyValue = 100,
     /// Returns a topic's route from a name server.
@@ -53,7 +53,7 @@ pub enum Code {
     HaStatus = 907,
     /// Asks a controller to elect a specific broker as master.
     ElectMaster = 1002,
-    /// Returns a group's master and SyncStateSet from a controller.
+    /// Returns a group's master and `SyncStateSet` from a controller.
     SyncState = 1006,
     /// Receives messages as a proxy does for a gRPC consumer.
     Pop = 200_050,
@@ -88,42 +88,45 @@ impl Request {
     /// Sends the request and returns the response. Fails on an error code.
     ///
     /// The timeout covers the whole exchange.
-    pub fn send(&self, address: SocketAddr, timeout: Duration) -> Result<Answer> {
+    pub fn send(&self, address: SocketAddr, timeout: Duration) -> Result<Response> {
         let deadline = Instant::now() + timeout;
         self.exchange(address, deadline).with_context(|| format!("asking {address} for {:?}", self.code))
     }
 
     /// Tries plaintext first, and then TLS if the server closes the connection.
-    fn exchange(&self, address: SocketAddr, deadline: Instant) -> Result<Answer> {
-        let answer = match self.in_the_open(address, left(deadline)?)? {
-            Some(answer) => answer,
-            None => tls::exchange(address, &self.frame()?, left(deadline)?)?,
+    fn exchange(&self, address: SocketAddr, deadline: Instant) -> Result<Response> {
+        let response = match self.send_plaintext(address, remaining(deadline)?)? {
+            Some(response) => response,
+            None => tls::exchange(address, &self.frame()?, remaining(deadline)?)?,
         };
-        ensure!(answer.opaque == OPAQUE && answer.flag & ANSWER != 0, "the answer belongs to another question");
-        if answer.code != 0 {
-            let remark = answer.remark.as_deref().unwrap_or("no remark").lines().next().unwrap_or_default();
-            return Err(Refused { code: answer.code, remark: remark.to_owned() }.into());
+        ensure!(
+            response.opaque == OPAQUE && response.flag & RESPONSE_FLAG != 0,
+            "the answer belongs to another question"
+        );
+        if response.code != 0 {
+            let remark = response.remark.as_deref().unwrap_or("no remark").lines().next().unwrap_or_default();
+            return Err(ErrorResponse { code: response.code, remark: remark.to_owned() }.into());
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Sends the request without TLS. Returns `None` if the server closes the connection.
-    pub fn in_the_open(&self, address: SocketAddr, timeout: Duration) -> Result<Option<Answer>> {
+    pub fn send_plaintext(&self, address: SocketAddr, timeout: Duration) -> Result<Option<Response>> {
         let deadline = Instant::now() + timeout;
-        let mut stream = TcpStream::connect_timeout(&address, left(deadline)?)?;
-        stream.set_write_timeout(Some(left(deadline)?))?;
+        let mut stream = TcpStream::connect_timeout(&address, remaining(deadline)?)?;
+        stream.set_write_timeout(Some(remaining(deadline)?))?;
         stream.write_all(&self.frame()?)?;
-        stream.set_read_timeout(Some(left(deadline)?))?;
+        stream.set_read_timeout(Some(remaining(deadline)?))?;
         match stream.peek(&mut [0]) {
             Ok(0) => return Ok(None),
             Err(error) if error.kind() == ErrorKind::ConnectionReset => return Ok(None),
             found => found?,
         };
-        Answer::read(&mut Timed { stream, deadline }).map(Some)
+        Response::read(&mut DeadlineStream { stream, deadline }).map(Some)
     }
 
     fn frame(&self) -> Result<Vec<u8>> {
-        let header = SentHeader {
+        let header = RequestHeader {
             code: self.code as i32,
             language: "OTHER",
             version: 0,
@@ -145,22 +148,22 @@ impl Request {
 const OPAQUE: i32 = 1;
 
 /// A TCP stream whose reads fail after a deadline.
-struct Timed {
+struct DeadlineStream {
     stream: TcpStream,
     deadline: Instant,
 }
 
-impl Read for Timed {
+impl Read for DeadlineStream {
     fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
-        let left = left(self.deadline).map_err(std::io::Error::other)?;
-        self.stream.set_read_timeout(Some(left))?;
+        let remaining = remaining(self.deadline).map_err(std::io::Error::other)?;
+        self.stream.set_read_timeout(Some(remaining))?;
         self.stream.read(buffer)
     }
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct SentHeader<'a> {
+struct RequestHeader<'a> {
     code: i32,
     language: &'static str,
     version: i32,
@@ -171,25 +174,25 @@ struct SentHeader<'a> {
 
 /// An error response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refused {
+pub struct ErrorResponse {
     /// RocketMQ's response code. For example, 17 means that the topic does not exist.
     pub code: i32,
     /// The first line of the error message.
     pub remark: String,
 }
 
-impl std::fmt::Display for Refused {
+impl std::fmt::Display for ErrorResponse {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "refused with code {}: {}", self.code, self.remark)
     }
 }
 
-impl std::error::Error for Refused {}
+impl std::error::Error for ErrorResponse {}
 
 /// A remoting response.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Answer {
+pub struct Response {
     code: i32,
     opaque: i32,
     flag: u32,
@@ -198,7 +201,7 @@ pub struct Answer {
     body: Vec<u8>,
 }
 
-impl Answer {
+impl Response {
     /// Parses the body as JSON.
     pub fn body<T: DeserializeOwned>(&self) -> Result<T> {
         loose_json::read(&self.body)
@@ -211,8 +214,8 @@ impl Answer {
 
     fn read(stream: &mut impl Read) -> Result<Self> {
         let length = read_number(stream)?;
-        ensure!((4..=LONGEST_FRAME).contains(&length), "an answer of {length} bytes is no answer");
-        let header_length = read_number(stream)? & HEADER_LENGTH;
+        ensure!((4..=MAX_FRAME_BYTES).contains(&length), "an answer of {length} bytes is no answer");
+        let header_length = read_number(stream)? & HEADER_LENGTH_MASK;
         let Some(body_length) = (length - 4).checked_sub(header_length) else {
             bail!("the header of {header_length} bytes is longer than the answer of {length}");
         };
@@ -233,10 +236,10 @@ fn read_bytes(stream: &mut impl Read, count: u32) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn left(deadline: Instant) -> Result<Duration> {
-    let left = deadline.saturating_duration_since(Instant::now());
-    ensure!(!left.is_zero(), "no answer in time");
-    Ok(left)
+fn remaining(deadline: Instant) -> Result<Duration> {
+    let remaining = deadline.saturating_duration_since(Instant::now());
+    ensure!(!remaining.is_zero(), "no answer in time");
+    Ok(remaining)
 }
 
 #[cfg(test)]

@@ -16,36 +16,36 @@ fn frame(header: &str, body: &str) -> Vec<u8> {
 }
 
 /// Sends a request to a mock server that replies with these chunks. Returns the result and the received request.
-fn ask(pieces: Vec<Vec<u8>>) -> (Result<Answer>, String) {
+fn ask(chunks: Vec<Vec<u8>>) -> (Result<Response>, String) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     let server = thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
-        let mut question = vec![0; 1024];
-        let count = stream.read(&mut question).unwrap();
-        for piece in pieces {
-            stream.write_all(&piece).unwrap();
+        let mut request = vec![0; 1024];
+        let count = stream.read(&mut request).unwrap();
+        for chunk in chunks {
+            stream.write_all(&chunk).unwrap();
             thread::sleep(Duration::from_millis(20));
         }
-        String::from_utf8_lossy(question.get(8..count).unwrap()).into_owned()
+        String::from_utf8_lossy(request.get(8..count).unwrap()).into_owned()
     });
-    let answer = Request::new(Code::ClusterInfo).with("topic", "T").with_body(b"!".to_vec()).send(address, TIMEOUT);
-    (answer, server.join().unwrap())
+    let response = Request::new(Code::ClusterInfo).with("topic", "T").with_body(b"!".to_vec()).send(address, TIMEOUT);
+    (response, server.join().unwrap())
 }
 
 #[test]
-fn an_answer_in_pieces_is_put_together() {
-    let whole = frame(r#"{"code":0,"opaque":1,"flag":1}"#, r"{0:1}");
-    let (first, second) = whole.split_at(6);
-    let (answer, question) = ask(vec![first.to_vec(), second.to_vec()]);
-    let answer = answer.unwrap();
-    assert_eq!(answer.body::<BTreeMap<String, u32>>().unwrap()["0"], 1);
-    assert!(question.starts_with(r#"{"code":106,"#), "{question}");
-    assert!(question.ends_with(r#""extFields":{"topic":"T"}}!"#), "{question}");
+fn a_chunked_response_is_reassembled() {
+    let bytes = frame(r#"{"code":0,"opaque":1,"flag":1}"#, r"{0:1}");
+    let (first, second) = bytes.split_at(6);
+    let (response, request) = ask(vec![first.to_vec(), second.to_vec()]);
+    let response = response.unwrap();
+    assert_eq!(response.body::<BTreeMap<String, u32>>().unwrap()["0"], 1);
+    assert!(request.starts_with(r#"{"code":106,"#), "{request}");
+    assert!(request.ends_with(r#""extFields":{"topic":"T"}}!"#), "{request}");
 }
 
 #[test]
-fn what_is_no_answer_is_told() {
+fn invalid_responses_are_reported() {
     let refusal = r#"{"code":17,"opaque":1,"flag":1,"remark":"no topic\n at x"}"#;
     let cases = [
         (frame(refusal, ""), "refused with code 17: no topic"),
@@ -62,7 +62,7 @@ fn what_is_no_answer_is_told() {
 }
 
 #[test]
-fn a_server_that_says_nothing_is_waited_for_no_longer_than_asked() {
+fn an_unresponsive_server_times_out() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let begin = Instant::now();
     let error = Request::new(Code::ClusterInfo).send(listener.local_addr().unwrap(), TIMEOUT).unwrap_err();
@@ -70,8 +70,8 @@ fn a_server_that_says_nothing_is_waited_for_no_longer_than_asked() {
 }
 
 #[test]
-fn a_refusal_can_be_told_from_a_failure() {
-    let (answer, _) = ask(vec![frame(r#"{"code":17,"opaque":1,"flag":1}"#, "")]);
-    let error = answer.unwrap_err();
-    assert_eq!(error.downcast_ref::<Refused>().map(|refused| refused.code), Some(17));
+fn an_error_response_keeps_its_code() {
+    let (response, _) = ask(vec![frame(r#"{"code":17,"opaque":1,"flag":1}"#, "")]);
+    let error = response.unwrap_err();
+    assert_eq!(error.downcast_ref::<ErrorResponse>().map(|refused| refused.code), Some(17));
 }

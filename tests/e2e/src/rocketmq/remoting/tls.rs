@@ -7,19 +7,19 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::Answer;
+use super::Response;
 
 /// Sends a frame over TLS, without verifying the server's certificate.
-pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> Result<Answer> {
+pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> Result<Response> {
     let mut client = client(address, timeout);
     let mut child = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
-    let mut question = child.stdin.take().context("a client without stdin")?;
-    let answer = question.write_all(frame).map_err(Into::into);
-    let answer = answer.and_then(|()| Answer::read(child.stdout.as_mut().context("a client without stdout")?));
+    let mut request = child.stdin.take().context("a client without stdin")?;
+    let response = request.write_all(frame).map_err(Into::into);
+    let response = response.and_then(|()| Response::read(child.stdout.as_mut().context("a client without stdout")?));
     // `s_client` exits when its stdin is closed.
-    drop(question);
+    drop(request);
     child.wait()?;
-    answer
+    response
 }
 
 fn client(address: SocketAddr, timeout: Duration) -> Command {

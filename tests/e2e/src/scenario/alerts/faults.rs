@@ -10,36 +10,36 @@ use nix::sys::statvfs::statvfs;
 use serde_json::Value;
 
 use super::super::faults::leader;
+use super::super::harness::{GROUP, Harness, boot};
 use super::super::proxies;
-use super::super::stage::{GROUP, Stage, boot};
-use super::super::traffic::{From, Traffic, create_topic};
+use super::super::traffic::{ClientKind, Traffic, create_topic};
 use super::MONITORED;
-use crate::kubelet::pods::Entry;
+use crate::kubelet::pods::PodHandle;
 use crate::kubelet::volumes::node_path;
 use crate::process::wait_for;
-use crate::progress::say;
-use crate::prometheus::{Firing, Prometheus};
+use crate::progress::log_progress;
+use crate::prometheus::{Alert, Prometheus};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::sandbox::tmpfs;
 
 /// The tmpfs options of each broker's disk.
 const DISK: &str = "size=512m";
 
 /// Above the alert's threshold, and below the ratio at which a broker rejects writes.
-const FULL: f64 = 0.87;
+const FULL_RATIO: f64 = 0.87;
 
-const TOPIC_KNOWN: Duration = Duration::from_mins(1);
+const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// Longer than any alert's `for` duration (ten minutes, shortened tenfold) plus one scrape.
-const QUIET: Duration = Duration::from_secs(66);
-const FIRES: Duration = Duration::from_mins(2);
+const QUIET_TIME: Duration = Duration::from_secs(66);
+const FIRING_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// An alert with its severity.
 type Expected = (&'static str, &'static str);
 
 /// The alerts for single servers and for consumers, whose faults are injected together.
-const FIRST: &[Expected] = &[
+const SINGLE_FAULTS: &[Expected] = &[
     ("RocketMQConsumersBehind", "critical"),
     ("RocketMQConsumersGone", "critical"),
     ("RocketMQControllerMissing", "warning"),
@@ -49,53 +49,54 @@ const FIRST: &[Expected] = &[
 ];
 const ONE_COPY: &[Expected] = &[("RocketMQCopyMissing", "critical"), ("RocketMQSendsRefused", "critical")];
 const NO_MASTER: &[Expected] = &[("RocketMQNoMaster", "critical")];
-const NOTHING: &[Expected] = &[("RocketMQNotScraped", "critical")];
+const ALL_DOWN: &[Expected] = &[("RocketMQNotScraped", "critical")];
 
-pub fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let mut release = Release::prepared(&stage.world, "alerts", &MONITORED, |_| Ok(()))?;
+pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED, |_| Ok(()))?;
     let disks = disks(&release)?;
-    disks.iter().try_for_each(|(_, folder)| tmpfs(folder, DISK))?;
-    Assertion::ApiServer.holds_if(release.apply(&release.objects))?;
+    disks.iter().try_for_each(|(_, dir)| tmpfs(dir, DISK))?;
+    Assertion::ApiServer.attribute(release.apply(&release.objects))?;
     release.applied = Instant::now();
     boot(&release, measured)?;
-    proxies::ready(&release)?;
-    let mut watch = Watch { prometheus: Assertion::Alerts.holds_if(Prometheus::start(&release))?, known: Vec::new() };
-    let traffic = Traffic::start(&release, GROUP, &From::Inside)?;
-    let (driver, topic) = (traffic.driver(), create_topic(&release, GROUP, TOPIC_KNOWN)?);
+    proxies::await_ready(&release)?;
+    let mut watch =
+        Watch { prometheus: Assertion::Alerts.attribute(Prometheus::start(&release))?, allowed: Vec::new() };
+    let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    let (driver, topic) = (traffic.driver(), create_topic(&release, GROUP, TOPIC_TIMEOUT)?);
     driver.produce(&topic, Duration::from_millis(20), None)?;
     driver.consume(&topic, "leaving")?;
-    watch.is_quiet(QUIET)?;
+    watch.is_quiet(QUIET_TIME)?;
 
-    say("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");
+    log_progress("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");
     let (_, master) = leader(&release, GROUP)?;
     let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.name != master.name).collect();
     let [first, second] = replicas.as_slice() else { anyhow::bail!("{} replicas", replicas.len()) };
     driver.consume_and_hang(&topic, "hanging")?;
     driver.stop_consuming(&topic, "leaving")?;
     fill(&disks.iter().find(|(pod, _)| *pod == second.name).context("a broker without a disk")?.1)?;
-    for part in ["proxy", "controller"] {
-        down(release.pods(part).first().with_context(|| format!("no {part} runs"))?);
+    for component in ["proxy", "controller"] {
+        take_down(release.pods(component).first().with_context(|| format!("no {component} runs"))?);
     }
-    down(first);
-    watch.fires(FIRST, measured)?;
+    take_down(first);
+    watch.await_firing(SINGLE_FAULTS, measured)?;
 
-    say("the second replica is down");
-    down(second);
-    watch.fires(ONE_COPY, measured)?;
+    log_progress("the second replica is down");
+    take_down(second);
+    watch.await_firing(ONE_COPY, measured)?;
 
-    say("the master is down");
-    down(&master);
-    watch.fires(NO_MASTER, measured)?;
+    log_progress("the master is down");
+    take_down(&master);
+    watch.await_firing(NO_MASTER, measured)?;
 
-    say("everything is down");
-    ["proxy", "controller"].iter().flat_map(|part| release.pods(part)).for_each(|pod| down(&pod));
-    watch.fires(NOTHING, measured)?;
-    stage.world.clear_namespace(&release.namespace)
+    log_progress("everything is down");
+    ["proxy", "controller"].iter().flat_map(|component| release.pods(component)).for_each(|pod| take_down(&pod));
+    watch.await_firing(ALL_DOWN, measured)?;
+    harness.testbed.force_drain_namespace(&release.namespace)
 }
 
-fn down(pod: &Entry) {
-    pod.hold();
+fn take_down(pod: &PodHandle) {
+    pod.block_restart();
     pod.kill();
 }
 
@@ -110,8 +111,8 @@ fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
         let name = text("/metadata/name")?;
         let node = text("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0")?;
         if let Some(ordinal) = name.strip_prefix(&prefix).and_then(|rest| rest.strip_suffix("-store")) {
-            let folder = node_path(&release.world.scratch, node, text("/spec/local/path")?);
-            disks.push((format!("{GROUP}-{ordinal}"), folder));
+            let dir = node_path(&release.testbed.scratch, node, text("/spec/local/path")?);
+            disks.push((format!("{GROUP}-{ordinal}"), dir));
         }
     }
     ensure!(disks.len() == 3, "{} disks", disks.len());
@@ -119,34 +120,34 @@ fn disks(release: &Release) -> Result<Vec<(String, PathBuf)>> {
 }
 
 /// Fills a disk up to [`FULL_RATIO`].
-fn fill(folder: &Path) -> Result<()> {
-    let mut file = std::fs::File::create(folder.join("somebody-elses-backup"))?;
+fn fill(dir: &Path) -> Result<()> {
+    let mut file = std::fs::File::create(dir.join("somebody-elses-backup"))?;
     let chunk = vec![0; 1 << 20];
-    while usage(folder)? < FULL {
+    while usage(dir)? < FULL_RATIO {
         file.write_all(&chunk)?;
     }
     Ok(())
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a ratio of blocks")]
-fn usage(folder: &Path) -> Result<f64> {
-    let disk = statvfs(folder)?;
+fn usage(dir: &Path) -> Result<f64> {
+    let disk = statvfs(dir)?;
     Ok(1.0 - disk.blocks_free() as f64 / disk.blocks() as f64)
 }
 
 /// Prometheus, and the alerts that may fire.
 struct Watch {
     prometheus: Prometheus,
-    known: Vec<Expected>,
+    allowed: Vec<Expected>,
 }
 
 impl Watch {
     /// Returns the firing alerts. Fails if one of them is unexpected.
-    fn firing(&self) -> Result<BTreeSet<Firing>> {
+    fn firing(&self) -> Result<BTreeSet<Alert>> {
         let firing = self.prometheus.firing()?;
-        let is_known = |alert: &Firing| self.known.contains(&(&alert.name, &alert.severity));
-        let others: Vec<&Firing> = firing.iter().filter(|alert| !is_known(alert)).collect();
-        Assertion::Alerts.check(others.is_empty(), || format!("fires without a fault: {others:?}"))?;
+        let is_allowed = |alert: &Alert| self.allowed.contains(&(&alert.name, &alert.severity));
+        let unexpected: Vec<&Alert> = firing.iter().filter(|alert| !is_allowed(alert)).collect();
+        Assertion::Alerts.check(unexpected.is_empty(), || format!("fires without a fault: {unexpected:?}"))?;
         Ok(firing)
     }
 
@@ -160,23 +161,23 @@ impl Watch {
     }
 
     /// Waits until these additional alerts fire.
-    fn fires(&mut self, expected: &[Expected], measured: &mut Measured) -> Result<()> {
+    fn await_firing(&mut self, expected: &[Expected], measured: &mut Measurements) -> Result<()> {
         let begin = Instant::now();
-        self.known.extend(expected);
+        self.allowed.extend(expected);
         let mut missing = expected.to_vec();
-        let fired = wait_for("alert", FIRES, || {
+        let fired = wait_for("alert", FIRING_TIMEOUT, || {
             let firing = self.firing()?;
             missing.retain(|(name, severity)| {
                 let found = firing.iter().find(|alert| alert.name == *name && alert.severity == *severity);
                 if let Some(alert) = found {
                     let text = format!("{name} after {:.0} s: {}", begin.elapsed().as_secs_f64(), alert.summary);
-                    say(&text);
+                    log_progress(&text);
                     measured.notes.push(text);
                 }
                 found.is_none()
             });
             Ok(missing.is_empty().then_some(()))
         });
-        Assertion::Alerts.holds_if(fired.with_context(|| format!("missing: {missing:?}")))
+        Assertion::Alerts.attribute(fired.with_context(|| format!("missing: {missing:?}")))
     }
 }

@@ -8,14 +8,14 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::stage::{GROUP, Stage, boot_groups};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario};
+use super::harness::{GROUP, Harness, await_groups};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario};
 use crate::process::wait_for;
 use crate::prometheus::{Prometheus, rules};
 use crate::release::Release;
 use crate::report::assertion::{Assertion, Failed};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
 
 pub const SERIES: Scenario = Scenario {
@@ -23,7 +23,7 @@ pub const SERIES: Scenario = Scenario {
     about: "a live scrape has every series that alerts and panels query, each panel has data, and a nonexistent series \
             is detected",
     extent: Extent::All,
-    tools: &[FIVE, Tool::Prometheus],
+    tools: &[ROCKETMQ_5, Tool::Prometheus],
     run: series,
 };
 
@@ -31,7 +31,7 @@ pub const SCENARIO: Scenario = Scenario {
     name: "alerts",
     about: "a real Prometheus fires no alert for a healthy monitored.yaml, and fires each alert for its own fault",
     extent: Extent::All,
-    tools: &[FIVE, Tool::Prometheus],
+    tools: &[ROCKETMQ_5, Tool::Prometheus],
     run: faults::run,
 };
 
@@ -42,33 +42,33 @@ const SMALL: &str =
     "mode=standalone,broker.replicas=1,namesrv.replicas=1,proxy.replicas=1,console.enabled=false,toolbox.enabled=false";
 
 /// A rate needs two scrapes.
-const SCRAPED: Duration = Duration::from_secs(30);
+const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 
-fn series(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
+fn series(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
     let arguments = [&MONITORED[..], &["--set", SMALL]].concat();
-    let release = Assertion::ApiServer.holds_if(Release::install(&stage.world, "series", &arguments))?;
-    boot_groups(&release, &[GROUP], 1, measured)?;
-    let prometheus = Assertion::Alerts.holds_if(Prometheus::start(&release))?;
-    let traffic = Traffic::start(&release, GROUP, &From::Inside)?;
+    let release = Assertion::ApiServer.attribute(Release::install(&harness.testbed, "series", &arguments))?;
+    await_groups(&release, &[GROUP], 1, measured)?;
+    let prometheus = Assertion::Alerts.attribute(Prometheus::start(&release))?;
+    let traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
     // Controller mode has additional rules, which use the same series.
     let all = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panels(&release.objects)?;
     queries.extend(alerts(&all)?);
-    have_series(&prometheus, &queries, SCRAPED)?;
+    have_series(&prometheus, &queries, SCRAPE_TIMEOUT)?;
     have_data(&prometheus, &panels(&release.objects)?)?;
     measured.notes.push(format!("{} series in {} queries", names(&queries).len(), queries.len()));
-    misses_what_is_made_up(&prometheus, &queries)?;
+    detects_missing_series(&prometheus, &queries)?;
     drop(traffic);
-    stage.end(&release)
+    harness.delete_release(&release)
 }
 
 /// Negative control: the check must fail for a series that does not exist.
-fn misses_what_is_made_up(prometheus: &Prometheus, queries: &[String]) -> Result<()> {
-    let made_up: Vec<String> = queries.iter().map(|query| query.replace("_lag_messages{", "_lag{")).collect();
-    ensure!(made_up != queries, "no query has the series that is to be renamed");
-    let ended = have_series(prometheus, &made_up, Duration::ZERO);
-    let failed = ended.as_ref().err().and_then(Failed::of);
+fn detects_missing_series(prometheus: &Prometheus, queries: &[String]) -> Result<()> {
+    let renamed: Vec<String> = queries.iter().map(|query| query.replace("_lag_messages{", "_lag{")).collect();
+    ensure!(renamed != queries, "no query has the series that is to be renamed");
+    let result = have_series(prometheus, &renamed, Duration::ZERO);
+    let failed = result.as_ref().err().and_then(Failed::assertion_of);
     Assertion::Series
         .check(failed == Some(Assertion::Series), || "a series that does not exist is not missed".to_owned())
 }
@@ -77,17 +77,17 @@ fn misses_what_is_made_up(prometheus: &Prometheus, queries: &[String]) -> Result
 fn have_series(prometheus: &Prometheus, queries: &[String], limit: Duration) -> Result<()> {
     let names = names(queries);
     let mut missing = names.clone();
-    let found = wait_for("sample of every series", limit, || {
-        missing.retain(|name| prometheus.query(name).map_or(true, |found| found.is_empty()));
+    let series_result = wait_for("sample of every series", limit, || {
+        missing.retain(|name| prometheus.query(name).map_or(true, |series_result| series_result.is_empty()));
         Ok(missing.is_empty().then_some(()))
     });
-    Assertion::Series.holds_if(found.with_context(|| format!("missing: {missing:?}")))
+    Assertion::Series.attribute(series_result.with_context(|| format!("missing: {missing:?}")))
 }
 
 fn have_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
     for panel in panels {
-        let data = wait_for("data", SCRAPED, || Ok((!prometheus.query(panel)?.is_empty()).then_some(())));
-        Assertion::Series.holds_if(data.with_context(|| panel.clone()))?;
+        let data = wait_for("data", SCRAPE_TIMEOUT, || Ok((!prometheus.query(panel)?.is_empty()).then_some(())));
+        Assertion::Series.attribute(data.with_context(|| panel.clone()))?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::Value;
 
 /// Fails if a rendered field is missing or different in the live object, which Argo CD would show as a diff.
-pub fn ensure_holds(rendered: &[Value], live: &[Value]) -> Result<()> {
+pub fn ensure_subset(rendered: &[Value], live: &[Value]) -> Result<()> {
     let pairs = rendered.iter().zip(live);
     let differences: Vec<String> = pairs.flat_map(|(rendered, live)| differences(rendered, live)).collect();
     ensure!(differences.is_empty(), "the API server has something else than was rendered:\n{}", differences.join("\n"));
@@ -13,26 +13,26 @@ pub fn ensure_holds(rendered: &[Value], live: &[Value]) -> Result<()> {
 
 /// Returns where a live object differs from what was rendered.
 pub fn differences(rendered: &Value, live: &Value) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut mismatches = Vec::new();
     let name = format!("{} {}", rendered["kind"], rendered["metadata"]["name"]);
-    walk(rendered, live, &name, &mut found);
-    found
+    walk(rendered, live, &name, &mut mismatches);
+    mismatches
 }
 
-fn walk(rendered: &Value, live: &Value, path: &str, found: &mut Vec<String>) {
+fn walk(rendered: &Value, live: &Value, path: &str, mismatches: &mut Vec<String>) {
     match (rendered, live) {
         (Value::Object(fields), Value::Object(_)) => {
             for (key, value) in fields {
-                walk(value, &live[key], &format!("{path}.{key}"), found);
+                walk(value, &live[key], &format!("{path}.{key}"), mismatches);
             }
         }
         (Value::Array(items), Value::Array(others)) if items.len() == others.len() => {
             for (index, (item, other)) in items.iter().zip(others).enumerate() {
-                walk(item, other, &format!("{path}[{index}]"), found);
+                walk(item, other, &format!("{path}[{index}]"), mismatches);
             }
         }
         _ if rendered == live => {}
-        _ => found.push(format!("{path}: rendered {rendered}, live {live}")),
+        _ => mismatches.push(format!("{path}: rendered {rendered}, live {live}")),
     }
 }
 
@@ -70,7 +70,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn defaults_of_the_server_are_no_difference_and_everything_else_is() {
+    fn only_server_defaults_are_ignored() {
         let object = |spec: Value| json!({"kind": "A", "metadata": {"name": "a"}, "spec": spec});
         let found = |rendered, live| differences(&object(rendered), &object(live)).len();
         assert_eq!(found(json!({"a": 1}), json!({"a": 1, "b": 2})), 0);

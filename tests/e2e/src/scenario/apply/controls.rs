@@ -6,45 +6,46 @@ use serde_json::{Value, json};
 use super::compare::differences;
 use crate::manifest::{self, find};
 use crate::release::Release;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 const NAMESPACE: &str = "controls";
 
 /// Injects a live difference, an unknown field and a Pod Security violation.
-pub fn prove(world: &World) -> Result<()> {
-    world.create_namespace(NAMESPACE)?;
-    let objects = manifest::render(&world.tools, Release::NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;
-    super::apply(world.client(), &objects)?;
+pub fn check(testbed: &Testbed) -> Result<()> {
+    testbed.create_namespace(NAMESPACE)?;
+    let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", "examples/minimal.yaml"])?;
+    super::apply(testbed.client(), &objects)?;
     let statefulset = find(&objects, "StatefulSet", "rocketmq-broker")?;
     let mut volumes = statefulset["spec"]["template"]["spec"]["volumes"].as_array().into_iter().flatten();
     let config =
         volumes.find(|volume| volume["name"] == "config").and_then(|volume| volume["configMap"]["name"].as_str());
-    difference(world, find(&objects, "ConfigMap", config.context("the brokers have no config volume")?)?)?;
-    unknown_field(world, statefulset)?;
-    warning(world, statefulset)?;
-    world.vacate_namespace(NAMESPACE)
+    difference(testbed, find(&objects, "ConfigMap", config.context("the brokers have no config volume")?)?)?;
+    unknown_field(testbed, statefulset)?;
+    warning(testbed, statefulset)?;
+    testbed.drain_namespace(NAMESPACE)
 }
 
-fn difference(world: &World, config: &Value) -> Result<()> {
-    world.client().patch(config, "", &json!({"data": {"rocketmq-broker-0.conf": "listenPort=1\n"}}))?;
-    let found = differences(config, &world.client().read(config)?);
+fn difference(testbed: &Testbed, config: &Value) -> Result<()> {
+    testbed.client().patch(config, "", &json!({"data": {"rocketmq-broker-0.conf": "listenPort=1\n"}}))?;
+    let found = differences(config, &testbed.client().read(config)?);
     ensure!(found.len() == 1, "a planted difference was seen as {found:?}");
     Ok(())
 }
 
-fn unknown_field(world: &World, statefulset: &Value) -> Result<()> {
+fn unknown_field(testbed: &Testbed, statefulset: &Value) -> Result<()> {
     let mut broken = statefulset.clone();
     broken["spec"]["replicaz"] = json!(3);
-    let refused = super::kubectl_apply(world, &[broken]).err().context("an unknown field was taken")?;
-    ensure!(format!("{refused:#}").contains("replicaz"), "the unknown field is not named: {refused:#}");
+    let rejected = super::kubectl_apply(testbed, &[broken]).err().context("an unknown field was taken")?;
+    ensure!(format!("{rejected:#}").contains("replicaz"), "the unknown field is not named: {rejected:#}");
     Ok(())
 }
 
-fn warning(world: &World, statefulset: &Value) -> Result<()> {
+fn warning(testbed: &Testbed, statefulset: &Value) -> Result<()> {
     let mut loose = statefulset.clone();
     loose["metadata"]["name"] = json!("loose");
     loose["spec"]["template"]["spec"]["containers"][0]["securityContext"] = json!({});
-    let refused = super::kubectl_apply(world, &[loose]).err().context("a container without limits gave no warning")?;
-    ensure!(format!("{refused:#}").contains("PodSecurity"), "the warning is another one: {refused:#}");
+    let rejected =
+        super::kubectl_apply(testbed, &[loose]).err().context("a container without limits gave no warning")?;
+    ensure!(format!("{rejected:#}").contains("PodSecurity"), "the warning is another one: {rejected:#}");
     Ok(())
 }

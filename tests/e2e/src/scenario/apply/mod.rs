@@ -17,14 +17,14 @@ use std::process::Stdio;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value, json};
 
-use super::stage::Stage;
+use super::harness::Harness;
 use super::{Extent, Scenario};
+use crate::control_plane::client::{ApiError, Client};
 use crate::manifest;
-use crate::plane::client::{Client, Refusal};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
-use crate::world::{NODES, World};
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "apply",
@@ -32,7 +32,7 @@ pub const SCENARIO: Scenario = Scenario {
             updated",
     extent: Extent::Always,
     tools: &[],
-    run: |stage, measured| run(stage, measured, 5),
+    run: |harness, measured| run(harness, measured, 5),
 };
 
 pub const THOROUGH: Scenario = Scenario {
@@ -40,33 +40,33 @@ pub const THOROUGH: Scenario = Scenario {
     about: "`apply`, with every example applied twice to a non-empty namespace and updated",
     extent: Extent::All,
     tools: &[],
-    run: |stage, measured| run(stage, measured, 1),
+    run: |harness, measured| run(harness, measured, 1),
 };
 
 /// One in `sample` examples is also applied to a namespace that contains other objects.
-fn run(stage: &mut Stage, measured: &mut Measured, sample: usize) -> Result<()> {
-    stage.spend()?;
-    let world = &stage.world;
-    NODES.iter().try_for_each(|(node, _)| world.cordon(node, true))?;
-    let examples = examples(world)?;
+fn run(harness: &mut Harness, measured: &mut Measurements, sample: usize) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
+    let examples = examples(testbed)?;
     for (index, example) in examples.iter().enumerate() {
         let stem = example.trim_start_matches("examples/").trim_end_matches(".yaml");
-        let mut accepted = in_empty_namespace(world, example, &format!("empty-{sample}-{stem}"));
+        let mut accepted = in_empty_namespace(testbed, example, &format!("empty-{sample}-{stem}"));
         if index % sample == 0 {
-            accepted = accepted.and_then(|()| in_used_namespace(world, example, &format!("used-{sample}-{stem}")));
+            accepted = accepted.and_then(|()| in_used_namespace(testbed, example, &format!("used-{sample}-{stem}")));
         }
-        Assertion::ApiServer.holds_if(accepted.with_context(|| example.clone()))?;
+        Assertion::ApiServer.attribute(accepted.with_context(|| example.clone()))?;
     }
     measured.notes.push(format!("{} examples", examples.len()));
-    let hardened = Assertion::ApiServer.holds_if(streams::prove(world))?;
+    let hardened = Assertion::ApiServer.attribute(streams::check(testbed))?;
     measured.notes.push(format!("{hardened} objects of hardened streams of others"));
-    Assertion::ApiServer.holds_if(controls::prove(world))?;
-    world.restore_nodes()
+    Assertion::ApiServer.attribute(controls::check(testbed))?;
+    testbed.restore_nodes()
 }
 
 /// Returns the paths of all examples, relative to the repository root.
-pub fn examples(world: &World) -> Result<Vec<String>> {
-    let entries = std::fs::read_dir(world.tools.project.join("examples"))?;
+pub fn examples(testbed: &Testbed) -> Result<Vec<String>> {
+    let entries = std::fs::read_dir(testbed.tools.project.join("examples"))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<PathBuf>>>()?;
     let names = paths.iter().filter_map(|path| path.file_name()?.to_str());
     let mut examples: Vec<String> = names.map(|name| format!("examples/{name}")).collect();
@@ -76,50 +76,55 @@ pub fn examples(world: &World) -> Result<Vec<String>> {
 }
 
 /// Applies an example to an empty namespace with `kubectl`, as a user would.
-fn in_empty_namespace(world: &World, example: &str, namespace: &str) -> Result<()> {
-    let mut objects = manifest::render(&world.tools, Release::NAME, namespace, &["-f", example])?;
-    world.create_namespace_for(&objects, namespace)?;
-    objects.extend(manifest::render(&world.tools, Release::NAME, namespace, &["-f", example, "--only", "smoke-test"])?);
-    kubectl_apply(world, &objects)?;
-    compare::ensure_holds(&objects, &live(world.client(), &objects)?)?;
-    world.vacate_namespace(namespace)
+fn in_empty_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
+    let mut objects = manifest::render(&testbed.tools, Release::NAME, namespace, &["-f", example])?;
+    testbed.create_namespace_for(&objects, namespace)?;
+    objects.extend(manifest::render(
+        &testbed.tools,
+        Release::NAME,
+        namespace,
+        &["-f", example, "--only", "smoke-test"],
+    )?);
+    kubectl_apply(testbed, &objects)?;
+    compare::ensure_subset(&objects, &live(testbed.client(), &objects)?)?;
+    testbed.drain_namespace(namespace)
 }
 
-fn in_used_namespace(world: &World, example: &str, namespace: &str) -> Result<()> {
-    let objects = manifest::render(&world.tools, Release::NAME, namespace, &["-f", example])?;
-    world.create_namespace_for(&objects, namespace)?;
-    settle_others(world, namespace)?;
-    apply(world.client(), &objects)?;
-    let once = live(world.client(), &objects)?;
-    compare::ensure_holds(&objects, &once)?;
-    apply(world.client(), &objects)?;
-    compare::ensure_same(&once, &live(world.client(), &objects)?)?;
-    upgrade::prove(world, namespace, example, &objects)?;
-    world.vacate_namespace(namespace)
+fn in_used_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
+    let objects = manifest::render(&testbed.tools, Release::NAME, namespace, &["-f", example])?;
+    testbed.create_namespace_for(&objects, namespace)?;
+    create_unrelated_objects(testbed, namespace)?;
+    apply(testbed.client(), &objects)?;
+    let once = live(testbed.client(), &objects)?;
+    compare::ensure_subset(&objects, &once)?;
+    apply(testbed.client(), &objects)?;
+    compare::ensure_same(&once, &live(testbed.client(), &objects)?)?;
+    upgrade::check(testbed, namespace, example, &objects)?;
+    testbed.drain_namespace(namespace)
 }
 
 /// Creates unrelated objects in the namespace: another release, a ConfigMap and a Service.
-fn settle_others(world: &World, namespace: &str) -> Result<()> {
-    let mut others = manifest::render(&world.tools, "other", namespace, &["-f", "examples/minimal.yaml"])?;
+fn create_unrelated_objects(testbed: &Testbed, namespace: &str) -> Result<()> {
+    let mut others = manifest::render(&testbed.tools, "other", namespace, &["-f", "examples/minimal.yaml"])?;
     let metadata = json!({"name": "settings", "namespace": namespace});
     others.push(json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"a": "b"}}));
     let metadata = json!({"name": "rocketmq", "namespace": namespace});
     let spec = json!({"ports": [{"port": 9876}], "selector": {"app": "other"}});
     others.push(json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}));
-    apply(world.client(), &others)
+    apply(testbed.client(), &others)
 }
 
 /// Applies all objects, and returns the rejected ones with the API server's reasons.
-pub fn refusals(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, String>> {
-    let mut refused = BTreeMap::new();
+pub fn apply_collecting_rejections(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, String>> {
+    let mut rejected = BTreeMap::new();
     for object in objects {
         let Err(error) = client.apply(object) else { continue };
-        match error.downcast_ref::<Refusal>() {
-            Some(refusal) => refused.insert(manifest::called(object), refusal.message.clone()),
+        match error.downcast_ref::<ApiError>() {
+            Some(api_error) => rejected.insert(manifest::display_name(object), api_error.message.clone()),
             None => return Err(error),
         };
     }
-    Ok(refused)
+    Ok(rejected)
 }
 
 /// Applies objects; a warning is an error.
@@ -131,8 +136,8 @@ pub fn apply(client: &Client, objects: &[Value]) -> Result<()> {
 }
 
 /// Runs `kubectl apply`, with unknown fields and warnings as errors.
-fn kubectl_apply(world: &World, objects: &[Value]) -> Result<()> {
-    let mut kubectl = world.kubectl();
+fn kubectl_apply(testbed: &Testbed, objects: &[Value]) -> Result<()> {
+    let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"]);
     let mut child = kubectl.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
     let list = json!({"apiVersion": "v1", "kind": "List", "items": objects});

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
+use crate::control_plane::{ControlPlane, Settings};
 use crate::manifest;
-use crate::plane::{Plane, Settings};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
-use crate::scenario::stage::Stage;
+use crate::report::measured::Measurements;
+use crate::scenario::harness::Harness;
 use crate::scenario::{Extent, Scenario};
 
 pub const SCENARIO: Scenario = Scenario {
@@ -25,39 +25,39 @@ pub const SCENARIO: Scenario = Scenario {
 const NAMESPACE: &str = "default";
 const REASON: &str = "The range of valid ports is 30000-32767";
 
-fn run(stage: &mut Stage, _: &mut Measured) -> Result<()> {
-    let world = &stage.world;
-    let settings = Settings { name: "stock-plane", port: 7443, node_ports: Settings::STOCK_NODE_PORTS };
-    let plane = Plane::start(&world.tools.kubernetes, &world.scratch, settings)?;
-    let render = |example| manifest::render(&world.tools, Release::NAME, NAMESPACE, &["-f", example]);
+fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+    let testbed = &harness.testbed;
+    let settings = Settings { name: "stock-plane", port: 7443, node_ports: Settings::DEFAULT_NODE_PORTS };
+    let control_plane = ControlPlane::start(&testbed.tools.kubernetes, &testbed.scratch, settings)?;
+    let render = |example| manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", example]);
     let three_nodes = render("examples/three-nodes.yaml")?;
     let expected: BTreeSet<String> =
-        three_nodes.iter().filter(|object| is_outside(object)).map(manifest::called).collect();
+        three_nodes.iter().filter(|object| is_out_of_range(object)).map(manifest::display_name).collect();
     Assertion::ApiServer.check(!expected.is_empty(), || "three-nodes.yaml has no port outside".to_owned())?;
-    let refused = refused(&plane, &three_nodes)?;
-    Assertion::ApiServer.check(refused == expected, || format!("refused are {refused:?}, not {expected:?}"))?;
-    Assertion::ApiServer.holds_if(rmq_says_so(stage))?;
-    let by_address = self::refused(&plane, &render("examples/by-address.yaml")?)?;
+    let rejected = rejected(&control_plane, &three_nodes)?;
+    Assertion::ApiServer.check(rejected == expected, || format!("refused are {rejected:?}, not {expected:?}"))?;
+    Assertion::ApiServer.attribute(check_rmq_findings(harness))?;
+    let by_address = self::rejected(&control_plane, &render("examples/by-address.yaml")?)?;
     Assertion::ApiServer.check(by_address.is_empty(), || format!("by-address.yaml: refused are {by_address:?}"))
 }
 
 /// Applies the objects, deletes them again, and returns the Services that were rejected.
-fn refused(plane: &Plane, objects: &[Value]) -> Result<BTreeSet<String>> {
-    let refused = super::refusals(&plane.client, objects)?;
-    let other = refused.iter().find(|(_, reason)| !reason.contains(REASON));
+fn rejected(control_plane: &ControlPlane, objects: &[Value]) -> Result<BTreeSet<String>> {
+    let rejected = super::apply_collecting_rejections(&control_plane.client, objects)?;
+    let other = rejected.iter().find(|(_, reason)| !reason.contains(REASON));
     ensure!(other.is_none(), "refused for another reason: {other:?}");
-    objects.iter().try_for_each(|object| plane.client.delete(object, &json!({})))?;
-    Ok(refused.into_keys().collect())
+    objects.iter().try_for_each(|object| control_plane.client.delete(object, &json!({})))?;
+    Ok(rejected.into_keys().collect())
 }
 
-fn is_outside(object: &Value) -> bool {
+fn is_out_of_range(object: &Value) -> bool {
     let ports = object["spec"]["ports"].as_array().into_iter().flatten();
     ports.filter_map(|port| port["nodePort"].as_u64()).any(|port| !(30_000..=32_767).contains(&port))
 }
 
 /// With the example's wider range, `rmq` prints a hint. With the default range, it reports an error.
-fn rmq_says_so(stage: &Stage) -> Result<()> {
-    let tools = &stage.world.tools;
+fn check_rmq_findings(harness: &Harness) -> Result<()> {
+    let tools = &harness.testbed.tools;
     let hint = manifest::findings(tools, &["-f", "examples/three-nodes.yaml"])?;
     ensure!(hint.contains("RMQ506") && hint.contains("28000-32767"), "rmq does not tell the flag:\n{hint}");
     let range = ["-f", "examples/three-nodes.yaml", "--set", "external.nodePortRange=30000-32767"];

@@ -6,34 +6,34 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use crate::process::output;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 const STREAMS: &str = "tests/data/streams";
 
 /// The API group of the RocketMQ operator, whose CRDs are not installed.
-const OF_OPERATORS: &str = "apiVersion: rocketmq.apache.org/";
+const OPERATOR_GROUP: &str = "apiVersion: rocketmq.apache.org/";
 
 /// Dry-runs every hardened manifest file, and returns the number of validated objects.
-pub fn prove(world: &World) -> Result<usize> {
+pub fn check(testbed: &Testbed) -> Result<usize> {
     let mut count = 0;
     let mut namespaces = BTreeSet::new();
-    for path in hardened(&world.tools.project.join(STREAMS))? {
+    for path in hardened(&testbed.tools.project.join(STREAMS))? {
         let stream = std::fs::read_to_string(&path)?;
-        let known = without_operators(&stream);
-        for namespace in named_namespaces(&known).filter(|namespace| *namespace != "default") {
+        let builtin = without_operators(&stream);
+        for namespace in named_namespaces(&builtin).filter(|namespace| *namespace != "default") {
             if namespaces.insert(namespace.to_owned()) {
-                world.create_open_namespace(namespace)?;
+                testbed.create_privileged_namespace(namespace)?;
             }
         }
-        count += dry_run(world, &known).with_context(|| path.display().to_string())?;
-        planted(world, &known).with_context(|| path.display().to_string())?;
+        count += dry_run(testbed, &builtin).with_context(|| path.display().to_string())?;
+        rejects_misspelt_field(testbed, &builtin).with_context(|| path.display().to_string())?;
     }
-    namespaces.iter().try_for_each(|namespace| world.vacate_namespace(namespace))?;
+    namespaces.iter().try_for_each(|namespace| testbed.drain_namespace(namespace))?;
     Ok(count)
 }
 
-fn hardened(folder: &Path) -> Result<Vec<std::path::PathBuf>> {
-    let entries = std::fs::read_dir(folder).with_context(|| format!("cannot list {}", folder.display()))?;
+fn hardened(dir: &Path) -> Result<Vec<std::path::PathBuf>> {
+    let entries = std::fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))?;
     let paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     let mut found: Vec<_> =
         paths.into_iter().filter(|path| path.to_string_lossy().ends_with(".hardened.yaml")).collect();
@@ -51,33 +51,34 @@ fn without_operators(stream: &str) -> String {
             _ => documents.push(line.to_owned()),
         }
     }
-    let is_of_operator = |document: &String| document.lines().any(|line| line.starts_with(OF_OPERATORS));
-    documents.into_iter().filter(|document| !is_of_operator(document)).collect()
+    let is_custom_resource = |document: &String| document.lines().any(|line| line.starts_with(OPERATOR_GROUP));
+    documents.into_iter().filter(|document| !is_custom_resource(document)).collect()
 }
 
 fn named_namespaces(stream: &str) -> impl Iterator<Item = &str> {
-    let rests = stream.split("namespace: ").skip(1).chain(stream.split("\"namespace\": \"").skip(1));
-    rests.map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
+    let acknowledged_during = stream.split("namespace: ").skip(1).chain(stream.split("\"namespace\": \"").skip(1));
+    acknowledged_during
+        .map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
 }
 
 /// Returns how many objects pass a server-side dry run. An unknown field or a warning is an error.
-fn dry_run(world: &World, stream: &str) -> Result<usize> {
-    let file = world.scratch.path("stream.yaml");
+fn dry_run(testbed: &Testbed, stream: &str) -> Result<usize> {
+    let file = testbed.scratch.path("stream.yaml");
     std::fs::write(&file, stream)?;
-    let mut kubectl = world.kubectl();
+    let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--server-side", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f"]);
-    let said = String::from_utf8(output(kubectl.arg(file))?)?;
-    let count = said.lines().filter(|line| line.contains("serverside-applied")).count();
+    let printed = String::from_utf8(output(kubectl.arg(file))?)?;
+    let count = printed.lines().filter(|line| line.contains("serverside-applied")).count();
     ensure!(count > 0, "kubectl says nothing of any object");
     Ok(count)
 }
 
 /// Negative control: the API server must reject a misspelt field.
-fn planted(world: &World, stream: &str) -> Result<()> {
+fn rejects_misspelt_field(testbed: &Testbed, stream: &str) -> Result<()> {
     let broken = stream.replacen("seccompProfile:", "seccompProfiles:", 1);
     ensure!(broken != stream, "no pass has written a seccompProfile");
-    let refused = dry_run(world, &broken).err().context("a misspelt field was taken")?;
-    ensure!(format!("{refused:#}").contains("seccompProfiles"), "the refusal is another one: {refused:#}");
+    let rejected = dry_run(testbed, &broken).err().context("a misspelt field was taken")?;
+    ensure!(format!("{rejected:#}").contains("seccompProfiles"), "the refusal is another one: {rejected:#}");
     Ok(())
 }
 
@@ -86,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn documents_of_operators_are_left_out_and_the_rest_keeps_its_bytes() {
+    fn only_operator_resources_are_removed() {
         let (ours, theirs) = ("---\nkind: Service\n", "---\r\napiVersion: rocketmq.apache.org/v1alpha1\r\n");
         assert_eq!(without_operators(&format!("a: 1\n{theirs}{ours}{theirs}")), format!("a: 1\n{ours}"));
     }

@@ -7,10 +7,10 @@ use serde_json::Value;
 
 use crate::manifest;
 use crate::release::Release;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 /// Applies a series of cumulative changes to an installed example.
-pub fn prove(world: &World, namespace: &str, example: &str, objects: &[Value]) -> Result<()> {
+pub fn check(testbed: &Testbed, namespace: &str, example: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| manifest::is_broker_group(object)).count();
     let more = format!("broker.groups={}", groups + 1);
     let version = objects.iter().find_map(|object| object["metadata"]["labels"]["app.kubernetes.io/version"].as_str());
@@ -20,18 +20,18 @@ pub fn prove(world: &World, namespace: &str, example: &str, objects: &[Value]) -
     let mut before = objects.to_vec();
     for change in changes {
         arguments.extend(["--set", change]);
-        let after = manifest::render(&world.tools, Release::NAME, namespace, &arguments)?;
+        let after = manifest::render(&testbed.tools, Release::NAME, namespace, &arguments)?;
         ensure!(before != after, "--set {change} changes nothing");
-        super::apply(world.client(), &after).with_context(|| format!("--set {change}"))?;
-        super::compare::ensure_holds(&after, &super::live(world.client(), &after)?)?;
-        nothing_moves(&before, &after).with_context(|| format!("--set {change}"))?;
+        super::apply(testbed.client(), &after).with_context(|| format!("--set {change}"))?;
+        super::compare::ensure_subset(&after, &super::live(testbed.client(), &after)?)?;
+        ensure_stable(&before, &after).with_context(|| format!("--set {change}"))?;
         before = after;
     }
     Ok(())
 }
 
 /// Fails if an object disappears or changes its ports or selector. Jobs are exempt, because each gets a new name.
-fn nothing_moves(before: &[Value], after: &[Value]) -> Result<()> {
+fn ensure_stable(before: &[Value], after: &[Value]) -> Result<()> {
     let name = |object: &Value| format!("{} {}", object["kind"], object["metadata"]["name"]);
     let after: BTreeMap<String, &Value> = after.iter().map(|object| (name(object), object)).collect();
     for object in before.iter().filter(|object| object["kind"] != "Job") {

@@ -7,11 +7,11 @@ use serde_json::Value;
 
 use crate::release::Release;
 use crate::scenario::faults;
-use crate::scenario::stage::GROUP;
+use crate::scenario::harness::GROUP;
 use crate::scenario::traffic::Traffic;
 
 /// How long producers get to find the new master before the old one restarts.
-const RESUME: Duration = Duration::from_secs(15);
+const RESUME_TIME: Duration = Duration::from_secs(15);
 
 /// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
 ///
@@ -22,23 +22,23 @@ pub fn test(release: &Release, traffic: &mut Traffic, members: usize, notes: &mu
         return Ok(());
     }
     let (address, master) = faults::leader(release, GROUP)?;
-    traffic.fault(&format!("kill -9 {}, the master", master.name))?;
+    traffic.record_fault(&format!("kill -9 {}, the master", master.name))?;
     let killed = Instant::now();
-    master.hold();
+    master.block_restart();
     master.kill();
-    let elected = faults::other_leader(release, GROUP, &address);
+    let elected = faults::await_failover(release, GROUP, &address);
     notes.push(if elected.is_ok() {
         let seconds = killed.elapsed().as_secs();
-        let has_resumed = traffic.rests(RESUME).is_ok_and(|count| count > 0);
+        let has_resumed = traffic.acknowledged_during(RESUME_TIME).is_ok_and(|count| count > 0);
         let sending = if has_resumed { "resumes" } else { "does not resume" };
         format!("failover: new master after {seconds} s; sending {sending} while the old master is down")
     } else {
         "failover: no new master is elected".to_owned()
     });
-    master.release();
+    master.allow_restart();
     elected?;
-    faults::whole(release, GROUP, members)?;
-    traffic.flows()
+    faults::await_healthy(release, GROUP, members)?;
+    traffic.await_progress()
 }
 
 /// Returns true in controller mode and with DLedger.

@@ -6,69 +6,69 @@ mod rollout;
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use super::apply::refusals;
-use super::planned::Plan;
-use super::stage::{GROUP, Stage, boot_groups};
-use super::traffic::{From, Traffic};
-use super::{Extent, FIVE, Scenario, faults};
+use super::apply::apply_collecting_rejections;
+use super::harness::{GROUP, Harness, await_groups};
+use super::plan::Plan;
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
 use crate::manifest;
-use crate::options::Rejected;
+use crate::options::OnRejection;
 use crate::process::output;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "change",
     about: "changes a cluster from one values file to another under load: rollout, pause, loss and failover",
     extent: Extent::Named,
-    tools: &[FIVE],
+    tools: &[ROCKETMQ_5],
     run,
 };
 
 const NAMESPACE: &str = "change";
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    let files = stage.given.change.clone().context("no files; call it by `change OLD NEW`")?;
-    stage.spend()?;
-    let world = &stage.world;
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let files = harness.inputs.change.clone().context("no files; call it by `change OLD NEW`")?;
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
     let [old, new] = files.map(|file| file.canonicalize().with_context(|| file.display().to_string()));
     let files = [old?, new?];
-    measured.notes.push(format!("rmq plan: {}", Plan::ask(&world.tools, &files, &[])?.summary));
-    let small = manifest::small_values(&world.tools).display().to_string();
+    measured.notes.push(format!("rmq plan: {}", Plan::run(&testbed.tools, &files, &[])?.summary));
+    let small = manifest::small_values(&testbed.tools).display().to_string();
     let [old, new] = files.map(|file| {
         // The user's values override the test sizing.
         let arguments = ["-f", &small, "-f", &file.display().to_string()];
-        let objects = manifest::render(&world.tools, Release::NAME, NAMESPACE, &arguments)?;
-        let release = Release::of_others(world, NAMESPACE, objects);
-        release.make_folders().map(|()| release)
+        let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &arguments)?;
+        let release = Release::from_objects(testbed, NAMESPACE, objects);
+        release.create_volume_directories().map(|()| release)
     });
     let (old, new) = (old?, new?);
-    world.create_namespace_for(&[&old.objects[..], &new.objects].concat(), NAMESPACE)?;
-    Assertion::ApiServer.holds_if(old.apply(&old.objects))?;
+    testbed.create_namespace_for(&[&old.objects[..], &new.objects].concat(), NAMESPACE)?;
+    Assertion::ApiServer.attribute(old.apply(&old.objects))?;
     let groups: Vec<_> = old.objects.iter().filter(|object| manifest::is_broker_group(object)).collect();
     let names: Vec<&str> = groups.iter().filter_map(|group| group["metadata"]["name"].as_str()).collect();
-    boot_groups(&old, &names, members(groups.first().context("no brokers")?)?, measured)?;
+    await_groups(&old, &names, members(groups.first().context("no brokers")?)?, measured)?;
     in_sync(&old)?;
 
-    let mut traffic = Traffic::start(&old, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    let mut rehearsal = Rehearsal { traffic, rejected: stage.given.rejected, notes: &mut measured.notes };
+    let mut traffic = Traffic::start(&old, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    let mut rehearsal = Rehearsal { traffic, rejected: harness.inputs.rejected, notes: &mut measured.notes };
     let changed = rehearsal.run(&old, &new);
-    let settled = rehearsal.traffic.settle(measured);
+    let settled = rehearsal.traffic.verify(measured);
     measured.notes.extend(measured.given_again.map(|count| format!("{count} messages were read twice")));
     if let (Err(_), Err(error)) = (&changed, &settled) {
         measured.notes.push(format!("also failed: {error:#}"));
     }
     changed.and(settled)?;
-    stage.end(&old)
+    harness.delete_release(&old)
 }
 
 /// A change in progress, and the facts that were observed so far.
 struct Rehearsal<'a, 'b> {
     traffic: Traffic<'a>,
-    rejected: Rejected,
+    rejected: OnRejection,
     notes: &'b mut Vec<String>,
 }
 
@@ -88,31 +88,31 @@ impl Rehearsal<'_, '_> {
 
     /// Applies a release and waits until its replicas are in sync and accept messages. Returns their number.
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
-        self.traffic.fault(&format!("the {step} is applied"))?;
+        self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;
         let followed = rollout::follow(release)?;
-        let sending = self.traffic.flows();
+        let sending = self.traffic.await_progress();
         let rollout = match &followed {
             Ok(took) => format!("finishes after {} s", took.as_secs()),
             Err(_) => "stalls".to_owned(),
         };
         let works = if sending.is_ok() { "works" } else { "fails" };
         self.notes.push(format!("{step}: the rollout {rollout}; sending {works} afterwards"));
-        Assertion::Rollout.holds_if(followed.map_err(anyhow::Error::msg))?;
+        Assertion::Rollout.attribute(followed.map_err(anyhow::Error::msg))?;
         sending?;
         in_sync(release)
     }
 
     fn apply(&mut self, release: &Release) -> Result<()> {
-        let client = release.world.client();
-        for (name, reason) in refusals(client, &release.objects)? {
+        let client = release.testbed.client();
+        for (name, reason) in apply_collecting_rejections(client, &release.objects)? {
             self.notes.push(format!("{name} is rejected: {reason}"));
-            let is_it = |object: &&Value| object["kind"] == "StatefulSet" && manifest::called(object) == name;
-            if let (Rejected::Orphan, Some(set)) = (self.rejected, release.objects.iter().find(is_it)) {
-                let mut kubectl = release.world.kubectl();
+            let is_match = |object: &&Value| object["kind"] == "StatefulSet" && manifest::display_name(object) == name;
+            if let (OnRejection::Orphan, Some(set)) = (self.rejected, release.objects.iter().find(is_match)) {
+                let mut kubectl = release.testbed.kubectl();
                 kubectl.args(["-n", NAMESPACE, "delete", "statefulset", "--cascade=orphan"]);
                 output(kubectl.args(set["metadata"]["name"].as_str()))?;
-                Assertion::ApiServer.holds_if(client.apply(set))?;
+                Assertion::ApiServer.attribute(client.apply(set))?;
                 self.notes.push(format!("{name} is deleted with --cascade=orphan and created again"));
             }
         }
@@ -123,9 +123,9 @@ impl Rehearsal<'_, '_> {
 
 /// Waits until all replicas of the first broker group are registered and in sync, and returns their number.
 fn in_sync(release: &Release) -> Result<usize> {
-    let brokers = release.world.client().get("apps/v1", "StatefulSet", Some(&release.namespace), GROUP)?;
+    let brokers = release.testbed.client().get("apps/v1", "StatefulSet", Some(&release.namespace), GROUP)?;
     let members = members(&brokers)?;
-    faults::whole(release, GROUP, members).map(|()| members)
+    faults::await_healthy(release, GROUP, members).map(|()| members)
 }
 
 /// Applies a change while a client produces and consumes, and waits until all rollouts are complete.
@@ -134,19 +134,19 @@ fn in_sync(release: &Release) -> Result<usize> {
 pub fn under_load(
     release: &Release,
     what: &str,
-    measured: &mut Measured,
+    measured: &mut Measurements,
     change: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
-    let mut traffic = Traffic::start(release, GROUP, &From::Inside)?;
-    traffic.flows()?;
-    traffic.position_is_left(GROUP)?;
-    traffic.fault(what)?;
+    let mut traffic = Traffic::start(release, GROUP, &ClientKind::Inside)?;
+    traffic.await_progress()?;
+    traffic.commit_idle_offset(GROUP)?;
+    traffic.record_fault(what)?;
     change()?;
-    let rolled_out = Assertion::Rollout.holds_if(faults::all_rolled_out(release)).and_then(|()| {
+    let rolled_out = Assertion::Rollout.attribute(faults::await_all_rollouts(release)).and_then(|()| {
         in_sync(release)?;
-        traffic.flows()
+        traffic.await_progress()
     });
-    rolled_out.and(traffic.settle(measured))
+    rolled_out.and(traffic.verify(measured))
 }
 
 fn members(group: &Value) -> Result<usize> {

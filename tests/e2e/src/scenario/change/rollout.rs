@@ -7,16 +7,16 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 use serde_json::Value;
 
+use crate::deadline::Deadline;
 use crate::manifest;
-use crate::patience::Patience;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 
 /// A rollout has stalled when no Pod is created or becomes ready for the first time within this period.
-const STALLED: Duration = Duration::from_secs(90);
+const STALL_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The wall-clock limit for any rollout, however busy the machine is.
-const LIMIT: Duration = Duration::from_mins(10);
+const ROLLOUT_TIMEOUT: Duration = Duration::from_mins(10);
 
 /// The test kubelet has no images for these components.
 const NOT_RUN: [&str; 2] = ["console", "exporter"];
@@ -24,10 +24,10 @@ const NOT_RUN: [&str; 2] = ["console", "exporter"];
 /// Returns how long the rollout took, or the state in which it stalled.
 pub fn follow(release: &Release) -> Result<Result<Duration, String>> {
     let begin = Instant::now();
-    let mut stall = Patience::new(STALLED);
+    let mut stall = Deadline::new(STALL_TIMEOUT);
     let (mut states, mut milestones) = (pod_states(release), BTreeSet::new());
     loop {
-        release.world.kubelet.check()?;
+        release.testbed.kubelet.check()?;
         let pending = pending_workloads(release)?;
         if pending.is_empty() {
             return Ok(Ok(begin.elapsed()));
@@ -35,17 +35,17 @@ pub fn follow(release: &Release) -> Result<Result<Duration, String>> {
         let now = pod_states(release);
         for (uid, state) in &now {
             if states.get(uid) != Some(state) {
-                say(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
+                log_progress(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
             }
             if milestones.insert((uid.clone(), state.is_ready)) {
-                stall = Patience::new(STALLED);
+                stall = Deadline::new(STALL_TIMEOUT);
             }
         }
         for (_, state) in states.iter().filter(|(uid, _)| !now.contains_key(*uid)) {
-            say(&format!("{:4} s  {} is deleted", begin.elapsed().as_secs(), state.name));
+            log_progress(&format!("{:4} s  {} is deleted", begin.elapsed().as_secs(), state.name));
         }
         states = now;
-        if stall.is_over() || begin.elapsed() > LIMIT {
+        if stall.has_expired() || begin.elapsed() > ROLLOUT_TIMEOUT {
             let unready = states.values().filter(|state| !state.is_ready).map(ToString::to_string);
             return Ok(Err(pending.into_iter().chain(unready).collect::<Vec<_>>().join("; ")));
         }
@@ -71,7 +71,7 @@ impl std::fmt::Display for PodState {
 fn pod_states(release: &Release) -> BTreeMap<String, PodState> {
     let pods = ["namesrv", "controller", "broker", "proxy"].iter().flat_map(|component| release.pods(component));
     pods.map(|pod| {
-        let view = pod.view();
+        let view = pod.snapshot();
         (pod.uid.clone(), PodState { name: pod.name.clone(), is_ready: view.is_ready, restarts: view.restarts })
     })
     .collect()
@@ -81,12 +81,13 @@ fn pod_states(release: &Release) -> BTreeMap<String, PodState> {
 fn pending_workloads(release: &Release) -> Result<Vec<String>> {
     let mut pending = Vec::new();
     for kind in ["StatefulSet", "Deployment"] {
-        for mut workload in release.world.client().list("apps/v1", kind, Some(&release.namespace))? {
+        for mut workload in release.testbed.client().list("apps/v1", kind, Some(&release.namespace))? {
             let component = &workload["metadata"]["labels"]["app.kubernetes.io/component"];
             if !NOT_RUN.iter().any(|name| component == name) {
                 // The items of a list have no kind.
                 workload["kind"] = kind.into();
-                pending.extend(progress(&workload).map(|text| format!("{}: {text}", manifest::called(&workload))));
+                pending
+                    .extend(progress(&workload).map(|text| format!("{}: {text}", manifest::display_name(&workload))));
             }
         }
     }
@@ -96,13 +97,13 @@ fn pending_workloads(release: &Release) -> Result<Vec<String>> {
 /// Returns the progress of a workload, or `None` if its rollout is complete.
 fn progress(workload: &Value) -> Option<String> {
     let count = |pointer: &str| workload.pointer(pointer).and_then(Value::as_u64).unwrap_or_default();
-    let wanted = count("/spec/replicas");
+    let expected = count("/spec/replicas");
     let partition = count("/spec/updateStrategy/rollingUpdate/partition");
     let [all, updated, available] =
         ["/status/replicas", "/status/updatedReplicas", "/status/availableReplicas"].map(count);
     let is_observed = count("/status/observedGeneration") >= count("/metadata/generation");
-    let is_complete = is_observed && all == wanted && available == wanted && updated + partition >= wanted;
-    (!is_complete).then(|| format!("{all} of {wanted} Pods, {updated} updated, {available} available"))
+    let is_complete = is_observed && all == expected && available == expected && updated + partition >= expected;
+    (!is_complete).then(|| format!("{all} of {expected} Pods, {updated} updated, {available} available"))
 }
 
 #[cfg(test)]

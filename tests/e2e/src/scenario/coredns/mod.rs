@@ -1,24 +1,24 @@
 //! Runs the output of `rmq coredns` on a real CoreDNS, with the stock Corefiles of several distributions.
 
 mod custom;
+mod invalid;
 mod node_local;
-mod questions;
+mod queries;
 mod server;
 mod stock;
-mod wrong;
 
 use std::net::Ipv4Addr;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 
-use super::stage::Stage;
+use super::harness::Harness;
 use super::{Extent, Scenario};
 use crate::manifest;
 use crate::process::wait_for;
 use crate::release::Release;
-use crate::report::measured::Measured;
-use crate::world::{NODES, World};
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, Testbed};
 use server::Server;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -31,78 +31,78 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const NAMESPACE: &str = "names";
-const KNOWN: Duration = Duration::from_secs(30);
+const SYNC_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The fixture that all parts of the scenario share.
-struct Lab<'a> {
-    world: &'a World,
+struct Fixture<'a> {
+    testbed: &'a Testbed,
     release: Release,
     /// The upstream resolver, which serves `upstream.example`.
     upstream: Server,
 }
 
 /// A broker's host name, with the node and Service addresses to which it can resolve.
-struct Named {
+struct BrokerName {
     name: String,
     node: Ipv4Addr,
     service: Ipv4Addr,
 }
 
-fn run(stage: &mut Stage, _: &mut Measured) -> Result<()> {
-    let lab = Lab::new(stage)?;
-    let names = lab.names()?;
-    wrong::prove(&lab)?;
-    stock::prove(&lab, &names)?;
-    custom::prove(&lab, &names)?;
-    node_local::prove(&lab, &names)?;
+fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+    let fixture = Fixture::new(harness)?;
+    let names = fixture.names()?;
+    invalid::check(&fixture)?;
+    stock::check(&fixture, &names)?;
+    custom::check(&fixture, &names)?;
+    node_local::check(&fixture, &names)?;
     drop(names);
-    stage.world.delete_namespace(NAMESPACE)
+    harness.testbed.delete_namespace(NAMESPACE)
 }
 
-impl<'a> Lab<'a> {
+impl<'a> Fixture<'a> {
     /// Applies only the example's Services, because name resolution needs no Pods.
-    fn new(stage: &'a Stage) -> Result<Self> {
-        let world = &stage.world;
-        let release = Release::prepared(world, NAMESPACE, &["-f", "examples/three-nodes.yaml"], |objects| {
+    fn new(harness: &'a Harness) -> Result<Self> {
+        let testbed = &harness.testbed;
+        let release = Release::prepare(testbed, NAMESPACE, &["-f", "examples/three-nodes.yaml"], |objects| {
             objects.retain(|object| object["kind"] == "Service");
             Ok(())
         })?;
         release.apply(&release.objects)?;
-        let upstream = Server::start(world, "upstream", &[("Corefile", UPSTREAM)], None)?;
-        Ok(Self { world, release, upstream })
+        let upstream = Server::start(testbed, "upstream", &[("Corefile", UPSTREAM)], None)?;
+        Ok(Self { testbed, release, upstream })
     }
 
-    fn names(&self) -> Result<Vec<Named>> {
+    fn names(&self) -> Result<Vec<BrokerName>> {
         let name = |(member, (_, node)): (usize, (&str, &str))| {
             let name = format!("rocketmq-broker-{member}");
-            let service = self.world.client().get("v1", "Service", Some(NAMESPACE), &name)?;
+            let service = self.testbed.client().get("v1", "Service", Some(NAMESPACE), &name)?;
             let service = service["spec"]["clusterIP"].as_str().context("a Service without an address")?.parse()?;
-            Ok(Named { name, node: node.parse()?, service })
+            Ok(BrokerName { name, node: node.parse()?, service })
         };
         NODES.into_iter().enumerate().map(name).collect()
     }
 
     /// Starts CoreDNS with these config files, including `Corefile`, and waits until it has synced with the API server.
     fn start(&self, name: &str, files: &[(&str, &str)]) -> Result<Server> {
-        let server = Server::start(self.world, name, files, Some(self.upstream.address()))?;
-        wait_for(&format!("Service of the API server in CoreDNS {name}"), KNOWN, || {
-            let answer = server.ask("kubernetes.default.svc.cluster.local", "A").ok();
-            Ok(answer.filter(|answer| answer.status == "NOERROR").map(drop))
+        let server = Server::start(self.testbed, name, files, Some(self.upstream.address()))?;
+        wait_for(&format!("Service of the API server in CoreDNS {name}"), SYNC_TIMEOUT, || {
+            let response = server.query("kubernetes.default.svc.cluster.local", "A").ok();
+            Ok(response.filter(|response| response.status == "NOERROR").map(drop))
         })?;
         Ok(server)
     }
 
     /// Runs an `rmq coredns` command with the release's values, and returns its stdout.
-    fn told(&self, words: &[&str], stdin: &str) -> Result<String> {
+    fn rmq_output(&self, args: &[&str], stdin: &str) -> Result<String> {
         let values = self.release.arguments().iter().map(String::as_str);
-        let words: Vec<&str> =
-            ["coredns"].into_iter().chain(words.iter().copied()).chain(["-n", NAMESPACE]).chain(values).collect();
-        manifest::print(&self.world.tools, &words, stdin)
+        let args: Vec<&str> =
+            ["coredns"].into_iter().chain(args.iter().copied()).chain(["-n", NAMESPACE]).chain(values).collect();
+        manifest::run_rmq(&self.testbed.tools, &args, stdin)
     }
 
     /// Returns a Corefile of tests/data/coredns/stock.
     fn stock(&self, name: &str) -> Result<String> {
-        let path = self.world.tools.project.join(format!("tests/data/coredns/stock/{name}.corefile"));
+        let path = self.testbed.tools.project.join(format!("tests/data/coredns/stock/{name}.corefile"));
         std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))
     }
 }

@@ -4,48 +4,50 @@ use std::net::Ipv4Addr;
 
 use anyhow::{Context, Result, ensure};
 
-use super::questions::{Lead, is_whole, names_lead, others, same_for_others};
+use super::queries::{Resolution, ensure_healthy, ensure_resolution, ensure_same_answers, unrelated_answers};
 use super::server::Server;
-use super::{Lab, Named};
+use super::{BrokerName, Fixture};
 use crate::report::assertion::Assertion;
 
-pub fn prove(lab: &Lab, names: &[Named]) -> Result<()> {
-    Assertion::DnsName.holds_if(both_are_asked(lab, names).context("NodeLocal DNSCache"))
+pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
+    Assertion::DnsName.attribute(check_forwarding(fixture, names).context("NodeLocal DNSCache"))
 }
 
-fn both_are_asked(lab: &Lab, names: &[Named]) -> Result<()> {
+fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     // This Corefile logs every query.
-    let told = lab.told(&["merge", "-"], &lab.stock("ack")?)?;
-    let central = lab.start("central", &[("Corefile", &told)])?;
-    names_lead(&central, names, Lead::Nodes)?;
-    let stock = lab.stock("node-local-dns")?;
-    let in_front = |name: &str, text: &str| {
+    let rmq_output = fixture.rmq_output(&["merge", "-"], &fixture.stock("ack")?)?;
+    let central = fixture.start("central", &[("Corefile", &rmq_output)])?;
+    ensure_resolution(&central, names, Resolution::Nodes)?;
+    let stock = fixture.stock("node-local-dns")?;
+    let start_cache = |name: &str, text: &str| {
         let central = central.address().to_string();
-        let files = |own: Ipv4Addr| vec![("Corefile".to_owned(), placed(text, &own.to_string(), &central))];
-        Server::start_at(lab.world, name, &files, Some(lab.upstream.address()))
+        let files = |cache_address: Ipv4Addr| {
+            vec![("Corefile".to_owned(), fill_placeholders(text, &cache_address.to_string(), &central))]
+        };
+        Server::start_at(fixture.testbed, name, &files, Some(fixture.upstream.address()))
     };
-    let plain = in_front("local", &stock)?;
-    let before = others(&plain)?;
-    is_whole(&before)?;
-    let question = |name: &str| format!("\"A IN {name}. ");
-    let asked = names.first().map(|named| question(&named.name)).context("no name")?;
-    let so_far = central.logged(&asked);
+    let plain = start_cache("local", &stock)?;
+    let before = unrelated_answers(&plain)?;
+    ensure_healthy(&before)?;
+    let query_line = |name: &str| format!("\"A IN {name}. ");
+    let query_text = names.first().map(|broker| query_line(&broker.name)).context("no name")?;
+    let count_before = central.logged(&query_text);
     // The central CoreDNS has the names, but the cache does not forward these queries to it.
-    names_lead(&plain, names, Lead::Nowhere).context("it must not know what CoreDNS was told")?;
-    ensure!(central.logged(&asked) == so_far, "CoreDNS was asked, although nothing says so");
-    let merged = lab.told(&["merge", "--nodelocaldns", "-"], &stock)?;
-    let taken_out = lab.told(&["merge", "--remove", "-"], &merged)?;
-    ensure!(taken_out == stock, "the zone is not taken out as it was put in:\n{taken_out}");
-    let forwarding = in_front("local-told", &merged)?;
-    names_lead(&forwarding, names, Lead::Nodes)?;
-    ensure!(central.logged(&asked) > so_far, "the question has not gone through both");
-    same_for_others(&before, &others(&forwarding)?)
+    ensure_resolution(&plain, names, Resolution::NxDomain).context("it must not know what CoreDNS was told")?;
+    ensure!(central.logged(&query_text) == count_before, "CoreDNS was asked, although nothing says so");
+    let merged = fixture.rmq_output(&["merge", "--nodelocaldns", "-"], &stock)?;
+    let removed = fixture.rmq_output(&["merge", "--remove", "-"], &merged)?;
+    ensure!(removed == stock, "the zone is not taken out as it was put in:\n{removed}");
+    let forwarding = start_cache("local-told", &merged)?;
+    ensure_resolution(&forwarding, names, Resolution::Nodes)?;
+    ensure!(central.logged(&query_text) > count_before, "the question has not gone through both");
+    ensure_same_answers(&before, &unrelated_answers(&forwarding)?)
 }
 
 /// Fills in the placeholders as `NodeLocal DNSCache` does, with the cache's address and that of the central CoreDNS.
-fn placed(text: &str, own: &str, central: &str) -> String {
-    text.replace("__PILLAR__LOCAL__DNS__ __PILLAR__DNS__SERVER__", own)
-        .replace("__PILLAR__LOCAL__DNS__", own)
+fn fill_placeholders(text: &str, cache_address: &str, central: &str) -> String {
+    text.replace("__PILLAR__LOCAL__DNS__ __PILLAR__DNS__SERVER__", cache_address)
+        .replace("__PILLAR__LOCAL__DNS__", cache_address)
         .replace("__PILLAR__CLUSTER__DNS__", central)
         .replace("__PILLAR__UPSTREAM__SERVERS__", "/etc/resolv.conf")
 }

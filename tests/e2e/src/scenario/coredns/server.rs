@@ -7,87 +7,92 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use super::questions::Answer;
+use super::queries::Answer;
+use crate::control_plane::TOKEN;
 use crate::kubelet::container::Container;
 use crate::kubelet::image::Image;
-use crate::kubelet::root::{Identity, Mount, Root};
+use crate::kubelet::runtime::{ContainerConfig, Identity, Mount};
 use crate::network::Host;
-use crate::plane::TOKEN;
 use crate::process::{self, output, wait_for};
-use crate::world::World;
+use crate::testbed::Testbed;
 
-const FOLDER: &str = "/etc/coredns";
-const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+const CONFIG_DIRECTORY: &str = "/etc/coredns";
+const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 /// The `kubernetes` plugin waits up to 5 s for the API server, and a dozen servers start at once.
-const START: Duration = Duration::from_mins(1);
+const START_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A running CoreDNS. Dropping it kills the process.
 pub struct Server {
     container: Container,
     host: Host,
-    folder: PathBuf,
+    dir: PathBuf,
     log: PathBuf,
 }
 
 impl Server {
     /// Starts CoreDNS with these config files, including `Corefile`, and waits until it responds.
-    pub fn start(world: &World, name: &str, files: &[(&str, &str)], upstream: Option<Ipv4Addr>) -> Result<Self> {
-        Self::start_at(world, name, &|_| owned(files), upstream)
+    pub fn start(testbed: &Testbed, name: &str, files: &[(&str, &str)], upstream: Option<Ipv4Addr>) -> Result<Self> {
+        Self::start_at(testbed, name, &|_| owned(files), upstream)
     }
 
     /// Like [`Self::start`], with files that depend on the server's address.
     pub fn start_at(
-        world: &World,
+        testbed: &Testbed,
         name: &str,
         files: &dyn Fn(Ipv4Addr) -> Vec<(String, String)>,
         upstream: Option<Ipv4Addr>,
     ) -> Result<Self> {
-        let mut server = Self::launch(world, name, files, upstream)?;
-        wait_for(&format!("answer of CoreDNS {name}"), START, || {
-            if let Some(code) = server.container.ended()? {
-                bail!("CoreDNS {name} has ended with {code}:\n{}", server.log_end());
+        let mut server = Self::launch(testbed, name, files, upstream)?;
+        wait_for(&format!("answer of CoreDNS {name}"), START_TIMEOUT, || {
+            if let Some(code) = server.container.exit_code_if_exited()? {
+                bail!("CoreDNS {name} has ended with {code}:\n{}", server.log_tail());
             }
             // CoreDNS does not respond until its server blocks are ready.
-            Ok(server.ask("up.upstream.example", "A").ok())
+            Ok(server.query("up.upstream.example", "A").ok())
         })?;
         Ok(server)
     }
 
     /// Starts a CoreDNS that must exit at startup, and returns the tail of its log.
-    pub fn refusal(world: &World, name: &str, files: &[(&str, &str)]) -> Result<String> {
-        let mut server = Self::launch(world, name, &|_| owned(files), None)?;
-        wait_for(&format!("end of CoreDNS {name}"), START, || server.container.ended())?;
-        Ok(server.log_end())
+    pub fn startup_error(testbed: &Testbed, name: &str, files: &[(&str, &str)]) -> Result<String> {
+        let mut server = Self::launch(testbed, name, &|_| owned(files), None)?;
+        wait_for(&format!("end of CoreDNS {name}"), START_TIMEOUT, || server.container.exit_code_if_exited())?;
+        Ok(server.log_tail())
     }
 
     fn launch(
-        world: &World,
+        testbed: &Testbed,
         name: &str,
         files: &dyn Fn(Ipv4Addr) -> Vec<(String, String)>,
         upstream: Option<Ipv4Addr>,
     ) -> Result<Self> {
-        let host = world.network.add_pod(&format!("dns-{name}"))?;
-        let scratch = |kind: &str| world.scratch.folder(&format!("coredns/{name}-{kind}"));
-        let (folder, network_files, account) = (scratch("etc")?, scratch("network")?, scratch("account")?);
-        std::fs::create_dir_all(folder.join("custom"))?;
+        let host = testbed.network.add_pod(&format!("dns-{name}"))?;
+        let scratch = |kind: &str| testbed.scratch.dir(&format!("coredns/{name}-{kind}"));
+        let (dir, network_files, account) = (scratch("etc")?, scratch("network")?, scratch("account")?);
+        std::fs::create_dir_all(dir.join("custom"))?;
         for (path, text) in files(host.address()) {
-            std::fs::write(folder.join(path), text)?;
+            std::fs::write(dir.join(path), text)?;
         }
         std::fs::write(network_files.join("hosts"), "127.0.0.1\tlocalhost\n")?;
         let resolv_conf = upstream.map(|address| format!("nameserver {address}\n")).unwrap_or_default();
         std::fs::write(network_files.join("resolv.conf"), resolv_conf)?;
         std::fs::write(account.join("token"), TOKEN)?;
-        std::fs::copy(world.plane.certificate(), account.join("ca.crt")).context("no certificate of the API server")?;
+        std::fs::copy(testbed.control_plane.certificate(), account.join("ca.crt"))
+            .context("no certificate of the API server")?;
         let mount =
             |source: &PathBuf, target: &str| Mount { source: source.clone(), target: target.into(), read_only: true };
-        let programs = world.tools.kubernetes.display().to_string();
-        let Image::RocketMq(image) = Image::find("rocketmq:4.9.7", &world.tools)? else { bail!("no root to run in") };
-        let (api_host, api_port) = world.plane.address();
+        let programs = testbed.tools.kubernetes.display().to_string();
+        let Image::RocketMq(image) = Image::find("rocketmq:4.9.7", &testbed.tools)? else { bail!("no root to run in") };
+        let (api_host, api_port) = testbed.control_plane.address();
         let variable = |name: &str, value: String| (name.to_owned(), value);
-        let root = Root {
-            folder: world.scratch.path(&format!("coredns/{name}-root")),
+        let config = ContainerConfig {
+            folder: testbed.scratch.path(&format!("coredns/{name}-root")),
             hostname: name.to_owned(),
-            mounts: vec![mount(&folder, FOLDER), mount(&account, ACCOUNT), mount(&world.tools.kubernetes, &programs)],
+            mounts: vec![
+                mount(&dir, CONFIG_DIRECTORY),
+                mount(&account, SERVICE_ACCOUNT),
+                mount(&testbed.tools.kubernetes, &programs),
+            ],
             network_files,
             read_only: false,
             // Binding port 53 requires root.
@@ -98,7 +103,7 @@ impl Server {
                 no_capabilities: false,
                 no_new_privileges: true,
             },
-            command_line: vec![format!("{programs}/coredns"), "-conf".into(), format!("{FOLDER}/Corefile")],
+            command_line: vec![format!("{programs}/coredns"), "-conf".into(), format!("{CONFIG_DIRECTORY}/Corefile")],
             variables: vec![
                 variable("KUBERNETES_SERVICE_HOST", api_host),
                 variable("KUBERNETES_SERVICE_PORT", api_port.to_string()),
@@ -106,9 +111,9 @@ impl Server {
             working_dir: "/".into(),
             image,
         };
-        let log = world.scratch.path(&format!("coredns/{name}.log"));
-        let container = Container::start(host.namespace().as_ref(), &root, &log)?;
-        Ok(Self { container, host, folder, log })
+        let log = testbed.scratch.path(&format!("coredns/{name}.log"));
+        let container = Container::start(host.namespace().as_ref(), &config, &log)?;
+        Ok(Self { container, host, dir, log })
     }
 
     pub fn address(&self) -> Ipv4Addr {
@@ -117,13 +122,13 @@ impl Server {
 
     /// Replaces the Corefile atomically.
     pub fn replace(&self, corefile: &str) -> Result<()> {
-        let new = self.folder.join("Corefile.new");
+        let new = self.dir.join("Corefile.new");
         std::fs::write(&new, corefile)?;
-        std::fs::rename(&new, self.folder.join("Corefile")).context("cannot replace the Corefile")
+        std::fs::rename(&new, self.dir.join("Corefile")).context("cannot replace the Corefile")
     }
 
     /// Sends a DNS query.
-    pub fn ask(&self, name: &str, kind: &str) -> Result<Answer> {
+    pub fn query(&self, name: &str, kind: &str) -> Result<Answer> {
         let mut dig = Command::new("dig");
         dig.arg(format!("@{}", self.address())).args(["+time=2", "+tries=3", "+noall", "+comments", "+answer"]);
         let printed = output(dig.args(["-t", kind, name])).with_context(|| format!("{name} {kind}"))?;
@@ -135,7 +140,7 @@ impl Server {
         process::tail(&self.log, usize::MAX).lines().filter(|line| line.contains(text)).count()
     }
 
-    fn log_end(&self) -> String {
+    fn log_tail(&self) -> String {
         process::tail(&self.log, 5)
     }
 }

@@ -4,112 +4,127 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use super::questions::{Answer, Lead, is_whole, leads_back, names_lead, others, same_for_others};
-use super::{Lab, Named};
+use super::queries::{
+    Answer, Resolution, ensure_healthy, ensure_resolution, ensure_same_answers, reverse_lookup, unrelated_answers,
+};
+use super::{BrokerName, Fixture};
+use crate::parallel;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
-use crate::together;
 
 /// A stock Corefile, its supported strategies, and the rejected strategies with their finding codes.
 struct Stock {
     name: &'static str,
     strategies: &'static [&'static str],
-    refused: &'static [(&'static str, &'static str)],
+    rejected: &'static [(&'static str, &'static str)],
     /// Whether reverse lookups work with the `hosts` strategy.
-    leads_back: bool,
+    reverse_lookup: bool,
 }
 
-const fn every(name: &'static str) -> Stock {
-    Stock { name, strategies: EVERY, refused: &[], leads_back: true }
+const fn all_strategies(name: &'static str) -> Stock {
+    Stock { name, strategies: STRATEGIES, rejected: &[], reverse_lookup: true }
 }
 
-const fn but_hosts(name: &'static str) -> Stock {
-    Stock { strategies: &["zone", "rewrite"], refused: &[("hosts", UNSEEN)], ..every(name) }
+const fn without_hosts(name: &'static str) -> Stock {
+    Stock { strategies: &["zone", "rewrite"], rejected: &[("hosts", DEPENDS_ON_IMPORTS)], ..all_strategies(name) }
 }
 
 /// The result depends on content outside the Corefile.
-const UNSEEN: &str = "RMQ034";
-const UNFIT: &str = "RMQ038";
+const DEPENDS_ON_IMPORTS: &str = "RMQ034";
+const UNSUPPORTED: &str = "RMQ038";
 
-const EVERY: &[&str] = &["hosts", "zone", "rewrite"];
+const STRATEGIES: &[&str] = &["hosts", "zone", "rewrite"];
 
 const ALL: [Stock; 10] = [
-    every("kubeadm"),
+    all_strategies("kubeadm"),
     // Its `hosts` block reads a file.
-    but_hosts("k3s"),
-    every("rke2"),
-    every("kubespray"),
-    every("ack"),
+    without_hosts("k3s"),
+    all_strategies("rke2"),
+    all_strategies("kubespray"),
+    all_strategies("ack"),
     // An imported file may contain a `hosts` block.
-    but_hosts("aks"),
-    every("eks"),
-    every("tke"),
-    Stock { leads_back: false, ..every("private-hosts") },
+    without_hosts("aks"),
+    all_strategies("eks"),
+    all_strategies("tke"),
+    Stock { reverse_lookup: false, ..all_strategies("private-hosts") },
     // As for `aks`. In addition, the responsible server block cannot resolve Services.
-    Stock { strategies: &["zone"], refused: &[("hosts", UNSEEN), ("rewrite", UNFIT)], ..every("imports") },
+    Stock {
+        strategies: &["zone"],
+        rejected: &[("hosts", DEPENDS_ON_IMPORTS), ("rewrite", UNSUPPORTED)],
+        ..all_strategies("imports")
+    },
 ];
 
 /// The additional file that the Corefile of k3s reads.
 const NODE_HOSTS: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n");
 
-pub fn prove(lab: &Lab, names: &[Named]) -> Result<()> {
-    Assertion::DnsName.holds_if(together::each(&ALL, |stock| merged(lab, names, stock).context(stock.name)))?;
-    Assertion::DnsName.holds_if(while_it_runs(lab, names).context("while CoreDNS runs"))
+pub fn check(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
+    Assertion::DnsName.attribute(parallel::try_map(&ALL, |stock| merged(fixture, names, stock).context(stock.name)))?;
+    Assertion::DnsName.attribute(check_reload(fixture, names).context("while CoreDNS runs"))
 }
 
-fn merged(lab: &Lab, names: &[Named], stock: &Stock) -> Result<()> {
-    let text = lab.stock(stock.name)?;
-    for (strategy, code) in stock.refused {
-        let said = match lab.told(&["merge", "--strategy", strategy, "-"], &text) {
+fn merged(fixture: &Fixture, names: &[BrokerName], stock: &Stock) -> Result<()> {
+    let text = fixture.stock(stock.name)?;
+    for (strategy, code) in stock.rejected {
+        let printed = match fixture.rmq_output(&["merge", "--strategy", strategy, "-"], &text) {
             Ok(merged) => bail!("{strategy} must be refused, and gave\n{merged}"),
             Err(error) => format!("{error:#}"),
         };
-        ensure!(said.contains(&format!("error[{code}]")), "{strategy} is refused for another reason: {said}");
+        ensure!(printed.contains(&format!("error[{code}]")), "{strategy} is refused for another reason: {printed}");
     }
-    let before = as_it_was(lab, names, stock.name, &text)?;
-    together::each(stock.strategies, |strategy| {
-        by_strategy(lab, names, stock, strategy, &text, &before).context(*strategy)
+    let before = check_baseline(fixture, names, stock.name, &text)?;
+    parallel::try_map(stock.strategies, |strategy| {
+        check_strategy(fixture, names, stock, strategy, &text, &before).context(*strategy)
     })?;
-    say(&format!("{}: {}", stock.name, stock.strategies.join(", ")));
+    log_progress(&format!("{}: {}", stock.name, stock.strategies.join(", ")));
     Ok(())
 }
 
 /// Runs the unmodified Corefile, in which the brokers' names must not resolve. Returns the baseline responses.
-fn as_it_was(lab: &Lab, names: &[Named], name: &str, text: &str) -> Result<Vec<Answer>> {
-    let server = lab.start(name, &[("Corefile", text), NODE_HOSTS])?;
-    names_lead(&server, names, Lead::Nowhere)?;
-    let before = others(&server)?;
-    is_whole(&before)?;
+fn check_baseline(fixture: &Fixture, names: &[BrokerName], name: &str, text: &str) -> Result<Vec<Answer>> {
+    let server = fixture.start(name, &[("Corefile", text), NODE_HOSTS])?;
+    ensure_resolution(&server, names, Resolution::NxDomain)?;
+    let before = unrelated_answers(&server)?;
+    ensure_healthy(&before)?;
     Ok(before)
 }
 
-fn by_strategy(lab: &Lab, names: &[Named], stock: &Stock, strategy: &str, text: &str, before: &[Answer]) -> Result<()> {
-    let merged = lab.told(&["merge", "--strategy", strategy, "-"], text)?;
-    let again = lab.told(&["merge", "--strategy", strategy, "-"], &merged)?;
+fn check_strategy(
+    fixture: &Fixture,
+    names: &[BrokerName],
+    stock: &Stock,
+    strategy: &str,
+    text: &str,
+    before: &[Answer],
+) -> Result<()> {
+    let merged = fixture.rmq_output(&["merge", "--strategy", strategy, "-"], text)?;
+    let again = fixture.rmq_output(&["merge", "--strategy", strategy, "-"], &merged)?;
     Assertion::Unchanged.check(again == merged, || format!("a second merge changes the Corefile:\n{again}"))?;
-    let taken_out = lab.told(&["merge", "--remove", "-"], &merged)?;
+    let removed = fixture.rmq_output(&["merge", "--remove", "-"], &merged)?;
     Assertion::Unchanged
-        .check(taken_out == text, || format!("the lines are not taken out as they were put in:\n{taken_out}"))?;
-    let server = lab.start(&format!("{}-{strategy}", stock.name), &[("Corefile", &merged), NODE_HOSTS])?;
-    names_lead(&server, names, if strategy == "rewrite" { Lead::Services } else { Lead::Nodes })?;
-    same_for_others(before, &others(&server)?)?;
-    let is_back = strategy == "hosts" && stock.leads_back;
-    names.iter().try_for_each(|named| leads_back(&server, named, is_back))
+        .check(removed == text, || format!("the lines are not taken out as they were put in:\n{removed}"))?;
+    let server = fixture.start(&format!("{}-{strategy}", stock.name), &[("Corefile", &merged), NODE_HOSTS])?;
+    ensure_resolution(&server, names, if strategy == "rewrite" { Resolution::Services } else { Resolution::Nodes })?;
+    ensure_same_answers(before, &unrelated_answers(&server)?)?;
+    let has_reverse = strategy == "hosts" && stock.reverse_lookup;
+    names.iter().try_for_each(|broker| reverse_lookup(&server, broker, has_reverse))
 }
 
 /// Tests live reloads. The only change to the Corefile is a reload interval of 2 s instead of 30 s.
-fn while_it_runs(lab: &Lab, names: &[Named]) -> Result<()> {
-    let text = lab.stock("kubeadm")?.replace("    reload\n", "    reload 2s 1s\n");
-    let server = lab.start("live", &[("Corefile", &text)])?;
-    names_lead(&server, names, Lead::Nowhere)?;
-    let before = others(&server)?;
-    for (corefile, lead) in [(lab.told(&["merge", "-"], &text)?, Lead::Nodes), (text, Lead::Nowhere)] {
+fn check_reload(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
+    let text = fixture.stock("kubeadm")?.replace("    reload\n", "    reload 2s 1s\n");
+    let server = fixture.start("live", &[("Corefile", &text)])?;
+    ensure_resolution(&server, names, Resolution::NxDomain)?;
+    let before = unrelated_answers(&server)?;
+    for (corefile, resolution) in
+        [(fixture.rmq_output(&["merge", "-"], &text)?, Resolution::Nodes), (text, Resolution::NxDomain)]
+    {
         server.replace(&corefile)?;
         // NXDOMAIN is cached for 30 s, but a reload clears the cache.
-        wait_for("new Corefile", Duration::from_secs(15), || Ok(names_lead(&server, names, lead).ok()))
-            .with_context(|| format!("{lead:?}"))?;
-        same_for_others(&before, &others(&server)?)?;
+        wait_for("new Corefile", Duration::from_secs(15), || Ok(ensure_resolution(&server, names, resolution).ok()))
+            .with_context(|| format!("{resolution:?}"))?;
+        ensure_same_answers(&before, &unrelated_answers(&server)?)?;
     }
     Ok(())
 }

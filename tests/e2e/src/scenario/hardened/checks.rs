@@ -8,36 +8,36 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use super::stream::{self, Passes};
-use crate::helm::{Helm, objects_of};
-use crate::kubelet::pods::Entry;
+use crate::helm::{Helm, parse_objects};
+use crate::kubelet::pods::PodHandle;
 use crate::manifest::find;
 use crate::process::wait_for;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
-use crate::report::measured::{Measured, Seconds, Stop};
+use crate::report::measured::{Measurements, Seconds, Stop};
 use crate::rocketmq::cluster::Cluster;
 use crate::rocketmq::remoting::{Code, Request};
 use crate::scenario::apply::compare;
 use crate::scenario::faults;
-use crate::scenario::placement::{kubectl_drain, reasons_to_wait};
-use crate::scenario::stage::{self, GROUP};
-use crate::scenario::traffic::{From, Traffic};
-use crate::world::{NODES, World};
+use crate::scenario::harness::{self, GROUP};
+use crate::scenario::placement::{kubectl_drain, pending_reasons};
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::testbed::{NODES, Testbed};
 
 /// Scheduling normally takes a second.
-const SCHEDULED: Duration = Duration::from_secs(30);
+const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Settings from the brokers' config files, which must be in effect.
 const SETTINGS: [&str; 3] = ["fileReservedTime=96", "mappedFileSizeCommitLog=16777216", "maxHashSlotNum=10000"];
 /// Keys that RocketMQ 4.9.7 does not read.
-const UNKNOWN: [&str; 3] = ["storePathConsumerQueue=", "maxHashSlotsNum=", "enableControllerMode="];
+const UNSUPPORTED_KEYS: [&str; 3] = ["storePathConsumerQueue=", "maxHashSlotsNum=", "enableControllerMode="];
 
 /// The UID of the RocketMQ image.
 const IMAGE_USER: u32 = 3000;
 
 /// The chart after some hardening passes, in its own namespace.
-pub struct Candidate {
+pub struct HardenedChart {
     release: Release,
     /// The manifests to apply.
     stream: String,
@@ -48,116 +48,116 @@ pub struct Candidate {
 }
 
 /// Negative control: without hardening, all brokers are scheduled on the only available node.
-pub fn may_share_a_node(world: &Arc<World>) -> Result<()> {
+pub fn may_share_a_node(testbed: &Arc<Testbed>) -> Result<()> {
     let namespace = "shared-node";
-    let classic = stream::rendered(&Helm::three(world)?, namespace, "broker.runAsRoot=true")?;
-    let release = Release::of_others(world, namespace, objects_of(world, namespace, &classic)?);
-    world.create_open_namespace(namespace)?;
-    close_all_but_one(world)?;
+    let original = stream::rendered(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
+    let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &original)?);
+    testbed.create_privileged_namespace(namespace)?;
+    cordon_all_but_one(testbed)?;
     for kind in ["ConfigMap", "StatefulSet"] {
         let objects = release.objects.iter().filter(|object| object["kind"] == kind);
-        let mut of_brokers =
+        let mut broker_objects =
             objects.filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(GROUP)));
-        let object = of_brokers.next().with_context(|| format!("no {kind} of brokers"))?;
-        Assertion::ApiServer.holds_if(world.client().apply(object))?;
+        let object = broker_objects.next().with_context(|| format!("no {kind} of brokers"))?;
+        Assertion::ApiServer.attribute(testbed.client().apply(object))?;
     }
-    let shared = wait_for("three brokers on one node", SCHEDULED, || {
+    let shared = wait_for("three brokers on one node", SCHEDULING_TIMEOUT, || {
         let brokers = release.pods("broker");
         Ok((brokers.len() == 3 && brokers.iter().all(|pod| pod.node == NODES[0].0)).then_some(()))
     });
-    Assertion::Placement.holds_if(shared)?;
-    Assertion::Kubelet.holds_if(world.check())?;
-    world.clear_namespace(namespace)?;
-    world.restore_nodes()
+    Assertion::Placement.attribute(shared)?;
+    Assertion::Kubelet.attribute(testbed.check())?;
+    testbed.force_drain_namespace(namespace)?;
+    testbed.restore_nodes()
 }
 
-fn close_all_but_one(world: &World) -> Result<()> {
-    NODES[1..].iter().try_for_each(|(node, _)| world.cordon(node, true))
+fn cordon_all_but_one(testbed: &Testbed) -> Result<()> {
+    NODES[1..].iter().try_for_each(|(node, _)| testbed.cordon(node, true))
 }
 
-impl Candidate {
+impl HardenedChart {
     /// Renders and hardens the chart, without applying it.
-    pub fn new(world: &Arc<World>, namespace: &str, user: &str, passes: Passes) -> Result<Self> {
-        let helm = Helm::four(world)?;
-        let classic = stream::rendered(&helm, namespace, user)?;
-        let stream = stream::post_rendered(world, &classic, passes)?;
-        let again = stream::post_rendered(world, &stream, passes)?;
+    pub fn new(testbed: &Arc<Testbed>, namespace: &str, user: &str, passes: Passes) -> Result<Self> {
+        let helm = Helm::v4(testbed)?;
+        let original = stream::rendered(&helm, namespace, user)?;
+        let stream = stream::post_rendered(testbed, &original, passes)?;
+        let again = stream::post_rendered(testbed, &stream, passes)?;
         Assertion::Unchanged.check(stream == again, || "hardening twice is not the same as once".to_owned())?;
         let other = stream::rendered(&helm, namespace, &format!("{user},broker.fileReservedTime=97"))?;
-        world.create_open_namespace(namespace)?;
+        testbed.create_privileged_namespace(namespace)?;
         Ok(Self {
-            changed: stream::post_rendered(world, &other, passes)?,
-            release: Release::of_others(world, namespace, objects_of(world, namespace, &stream)?),
+            changed: stream::post_rendered(testbed, &other, passes)?,
+            release: Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &stream)?),
             broker_user: if user.ends_with("=true") { 0 } else { IMAGE_USER },
             stream,
         })
     }
 
     /// Runs the checks that need no running server, with only one schedulable node. Then uncordons the others.
-    pub fn is_taken_and_placed(&self) -> Result<()> {
-        close_all_but_one(&self.release.world)?;
-        self.holds(Assertion::ApiServer, Self::applied_twice)?;
-        self.holds(Assertion::Placement, Self::one_member_on_one_node)?;
-        self.holds(Assertion::Rollout, Self::changed_file_restarts)?;
-        self.release.world.restore_nodes()
+    pub fn check_apply_and_placement(&self) -> Result<()> {
+        cordon_all_but_one(&self.release.testbed)?;
+        self.run_check(Assertion::ApiServer, Self::applied_twice)?;
+        self.run_check(Assertion::Placement, Self::one_member_on_one_node)?;
+        self.run_check(Assertion::Rollout, Self::changed_file_restarts)?;
+        self.release.testbed.restore_nodes()
     }
 
     /// Runs all checks.
-    pub fn judge(mut self, measured: &mut Measured) -> Result<()> {
-        self.is_taken_and_placed()?;
+    pub fn check_all(mut self, measured: &mut Measurements) -> Result<()> {
+        self.check_apply_and_placement()?;
         self.release.applied = Instant::now();
-        stage::boot(&self.release, measured)?;
-        self.holds(Assertion::Placement, Self::members_are_apart)?;
-        self.holds(Assertion::User, Self::servers_have_no_more_rights)?;
-        self.holds(Assertion::ConfigKeys, Self::settings_arrive)?;
-        let traffic = Traffic::start(&self.release, GROUP, &From::Inside)?;
-        self.holds(Assertion::OutsideSends, |candidate| candidate.outside_sends(traffic.topic()))?;
+        harness::boot(&self.release, measured)?;
+        self.run_check(Assertion::Placement, Self::pods_on_distinct_nodes)?;
+        self.run_check(Assertion::User, Self::servers_are_restricted)?;
+        self.run_check(Assertion::ConfigKeys, Self::settings_apply)?;
+        let traffic = Traffic::start(&self.release, GROUP, &ClientKind::Inside)?;
+        self.run_check(Assertion::OutsideSends, |chart| chart.outside_sends(traffic.topic()))?;
         self.drain(traffic, measured)
     }
 
-    fn holds(&self, assertion: Assertion, check: impl FnOnce(&Self) -> Result<()>) -> Result<()> {
+    fn run_check(&self, assertion: Assertion, check: impl FnOnce(&Self) -> Result<()>) -> Result<()> {
         let begin = Instant::now();
-        Assertion::Kubelet.holds_if(self.release.world.check())?;
-        assertion.holds_if(check(self))?;
-        say(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
+        Assertion::Kubelet.attribute(self.release.testbed.check())?;
+        assertion.attribute(check(self))?;
+        log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
         Ok(())
     }
 
     /// The live objects match the rendered ones, and a second apply changes nothing.
     fn applied_twice(&self) -> Result<()> {
-        let (world, objects) = (&self.release.world, &self.release.objects);
-        let live = || objects.iter().map(|object| world.client().read(object)).collect::<Result<Vec<Value>>>();
-        stream::apply(world, &self.stream)?;
+        let (testbed, objects) = (&self.release.testbed, &self.release.objects);
+        let live = || objects.iter().map(|object| testbed.client().read(object)).collect::<Result<Vec<Value>>>();
+        stream::apply(testbed, &self.stream)?;
         let once = live()?;
-        compare::ensure_holds(objects, &once)?;
-        stream::apply(world, &self.stream)?;
+        compare::ensure_subset(objects, &once)?;
+        stream::apply(testbed, &self.stream)?;
         compare::ensure_same(&once, &live()?)
     }
 
     /// With one schedulable node, one broker is scheduled, and anti-affinity keeps the other two Pending.
     fn one_member_on_one_node(&self) -> Result<()> {
-        let waiting = wait_for("one broker with a node and two without", SCHEDULED, || {
-            self.release.world.check()?;
+        let waiting = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
+            self.release.testbed.check()?;
             let placed = self.release.pods("broker");
             ensure!(placed.len() < 2, "{} brokers share {}", placed.len(), NODES[0].0);
-            let reasons = reasons_to_wait(&self.release)?;
+            let reasons = pending_reasons(&self.release)?;
             Ok((placed.len() == 1 && reasons.len() == 2).then_some(reasons))
         })?;
-        let is_known = |reason: &&String| reason.contains("1 node(s) didn't match pod anti-affinity rules");
-        ensure!(waiting.iter().filter(is_known).count() == 2, "the scheduler says: {}", waiting.join("; "));
+        let is_expected = |reason: &&String| reason.contains("1 node(s) didn't match pod anti-affinity rules");
+        ensure!(waiting.iter().filter(is_expected).count() == 2, "the scheduler says: {}", waiting.join("; "));
         Ok(())
     }
 
     /// A change in a mounted config file changes the Pod template.
     fn changed_file_restarts(&self) -> Result<()> {
-        let would = stream::would_apply(&self.release.world, &self.changed)?;
-        let would = &find(&would, "StatefulSet", GROUP)?["spec"]["template"];
-        let now = self.release.world.client().read(find(&self.release.objects, "StatefulSet", GROUP)?)?;
-        ensure!(*would != now["spec"]["template"], "the brokers would go on with the old file");
+        let dry_run = stream::would_apply(&self.release.testbed, &self.changed)?;
+        let dry_run = &find(&dry_run, "StatefulSet", GROUP)?["spec"]["template"];
+        let now = self.release.testbed.client().read(find(&self.release.objects, "StatefulSet", GROUP)?)?;
+        ensure!(*dry_run != now["spec"]["template"], "the brokers would go on with the old file");
         Ok(())
     }
 
-    fn members_are_apart(&self) -> Result<()> {
+    fn pods_on_distinct_nodes(&self) -> Result<()> {
         for component in ["broker", "namesrv"] {
             let mut nodes: Vec<String> = self.pods_of(component)?.iter().map(|pod| pod.node.clone()).collect();
             nodes.sort();
@@ -167,21 +167,21 @@ impl Candidate {
     }
 
     /// Waits for the three running Pods of a component. Name servers start sequentially.
-    fn pods_of(&self, component: &str) -> Result<Vec<Arc<Entry>>> {
-        wait_for(&format!("three running Pods of {component}"), SCHEDULED, || {
+    fn pods_of(&self, component: &str) -> Result<Vec<Arc<PodHandle>>> {
+        wait_for(&format!("three running Pods of {component}"), SCHEDULING_TIMEOUT, || {
             let pods = self.release.pods(component);
-            Ok((pods.len() == 3 && pods.iter().all(|pod| pod.view().is_running)).then_some(pods))
+            Ok((pods.len() == 3 && pods.iter().all(|pod| pod.snapshot().is_running)).then_some(pods))
         })
     }
 
     /// Checks each server's user and privileges in /proc.
-    fn servers_have_no_more_rights(&self) -> Result<()> {
+    fn servers_are_restricted(&self) -> Result<()> {
         for (component, user) in [("namesrv", IMAGE_USER), ("broker", self.broker_user)] {
             for pod in self.pods_of(component)? {
-                let process = pod.view().inside.and_then(|inside| inside.process()).context("no process")?;
+                let process = pod.snapshot().exec_handle.and_then(|handle| handle.process()).context("no process")?;
                 let status = std::fs::read_to_string(format!("/proc/{process}/status"))?;
                 let mounts = std::fs::read_to_string(format!("/proc/{process}/mounts"))?;
-                let missing = missing_rights(&status, &mounts, user);
+                let missing = missing_restrictions(&status, &mounts, user);
                 ensure!(missing.is_empty(), "{} has not: {}", pod.name, missing.join(", "));
             }
         }
@@ -189,17 +189,17 @@ impl Candidate {
     }
 
     /// Each broker has applied the settings in its config file, and has no unsupported key.
-    fn settings_arrive(&self) -> Result<()> {
+    fn settings_apply(&self) -> Result<()> {
         self.release.cluster(|cluster| {
             let server = cluster.name_servers().first().copied().context("no name server")?;
             for address in Cluster::view(server)?.group(GROUP).members.values() {
-                let answer = cluster.ask(address, &Request::new(Code::BrokerConfig))?;
-                let text = answer.text()?;
+                let response = cluster.request(address, &Request::new(Code::BrokerConfig))?;
+                let text = response.text()?;
                 let has = |start: &&str| text.lines().any(|line| line.starts_with(*start));
                 let unread = SETTINGS.into_iter().filter(|line| !text.lines().any(|found| found == *line));
                 let wrong: Vec<String> = unread
                     .map(|line| format!("has not {line}"))
-                    .chain(UNKNOWN.into_iter().filter(has).map(|key| format!("was told {key}")))
+                    .chain(UNSUPPORTED_KEYS.into_iter().filter(has).map(|key| format!("was told {key}")))
                     .collect();
                 ensure!(wrong.is_empty(), "{address} {}", wrong.join(", "));
             }
@@ -214,63 +214,64 @@ impl Candidate {
             writeln!(hosts, "{} {}", NODES[0].1, pod.name)?;
         }
         let port = &find(&self.release.objects, "Service", "rocketmq-namesrv-0")?["spec"]["ports"][0]["nodePort"];
-        let from = From::Outside { name_servers: format!("{}:{port}", NODES[0].1), hosts };
+        let from = ClientKind::Outside { name_servers: format!("{}:{port}", NODES[0].1), hosts };
         let client = Traffic::join(&self.release, topic, &from)?;
         let sent = client.driver().send(topic, 20, Duration::ZERO, Duration::from_secs(30))?;
-        ensure!(sent.acknowledged == 20, "{} of 20 were acknowledged: {}", sent.acknowledged, sent.errors_text());
+        ensure!(sent.acknowledged == 20, "{} of 20 were acknowledged: {}", sent.acknowledged, sent.summary());
         Ok(())
     }
 
     /// Drains the master's node under load. The PodDisruptionBudget must block the drain of a second node.
-    fn drain(&self, mut traffic: Traffic, measured: &mut Measured) -> Result<()> {
-        let (release, world) = (&self.release, &self.release.world);
-        traffic.flows()?;
+    fn drain(&self, mut traffic: Traffic, measured: &mut Measurements) -> Result<()> {
+        let (release, testbed) = (&self.release, &self.release.testbed);
+        traffic.await_progress()?;
         let (_, leader) = faults::leader(release, GROUP)?;
         let other = NODES.iter().map(|(node, _)| *node).find(|node| *node != leader.node).context("one node")?;
-        traffic.fault(&format!("drain of the leader's {}", leader.node))?;
+        traffic.record_fault(&format!("drain of the leader's {}", leader.node))?;
         let begin = Instant::now();
-        Assertion::CleanStop.holds_if(kubectl_drain(world, &leader.node, "90s"))?;
-        ended_by_itself(release, &leader, begin.elapsed(), measured)?;
-        traffic.flows()?;
-        let refused = kubectl_drain(world, other, "3s").err().map(|error| format!("{error:#}")).unwrap_or_default();
-        let by_budget = refused.contains("would violate the pod's disruption budget");
-        Assertion::Budget.check(by_budget, || format!("the drain of a second node was not refused: {refused}"))?;
-        world.restore_nodes()?;
-        faults::whole(release, GROUP, 3)?;
-        traffic.settle(measured)
+        Assertion::CleanStop.attribute(kubectl_drain(testbed, &leader.node, "90s"))?;
+        check_clean_stop(release, &leader, begin.elapsed(), measured)?;
+        traffic.await_progress()?;
+        let rejected = kubectl_drain(testbed, other, "3s").err().map(|error| format!("{error:#}")).unwrap_or_default();
+        let by_budget = rejected.contains("would violate the pod's disruption budget");
+        Assertion::Budget.check(by_budget, || format!("the drain of a second node was not refused: {rejected}"))?;
+        testbed.restore_nodes()?;
+        faults::await_healthy(release, GROUP, 3)?;
+        traffic.verify(measured)
     }
 }
 
-fn ended_by_itself(release: &Release, pod: &Entry, took: Duration, measured: &mut Measured) -> Result<()> {
-    let ended = release.world.kubelet.ended(&pod.uid);
-    let ended = Assertion::CleanStop.holds_if(ended.with_context(|| format!("{} has not ended", pod.name)))?;
+fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured: &mut Measurements) -> Result<()> {
+    let termination = release.testbed.kubelet.last_termination(&pod.uid);
+    let termination =
+        Assertion::CleanStop.attribute(termination.with_context(|| format!("{} has not ended", pod.name)))?;
     measured.stops.push(Stop {
-        container: format!("{}/{}", ended.pod, ended.container),
+        container: format!("{}/{}", termination.pod, termination.container),
         signal: "SIGTERM".to_owned(),
-        exit_code: ended.exit_code,
+        exit_code: termination.exit_code,
         took: Seconds::from(took),
-        has_abort_file: Some(ended.left_abort),
+        has_abort_file: Some(termination.left_abort),
     });
-    say(&format!("{} ended with {} after {took:.1?}", pod.name, ended.exit_code));
-    let is_clean = ended.exit_code == 143 && !ended.left_abort;
+    log_progress(&format!("{} ended with {} after {took:.1?}", pod.name, termination.exit_code));
+    let is_clean = termination.exit_code == 143 && !termination.left_abort;
     Assertion::CleanStop.check(is_clean, || {
-        let abort = if ended.left_abort { "left" } else { "did not leave" };
-        format!("{} ended with {} after {took:.1?} and {abort} its abort file", pod.name, ended.exit_code)
+        let abort = if termination.left_abort { "left" } else { "did not leave" };
+        format!("{} ended with {} after {took:.1?} and {abort} its abort file", pod.name, termination.exit_code)
     })
 }
 
 /// Returns the restrictions of the `security` pass that a process lacks. For root, only the UID is checked.
-fn missing_rights(status: &str, mounts: &str, user: u32) -> Vec<String> {
+fn missing_restrictions(status: &str, mounts: &str, user: u32) -> Vec<String> {
     let field = |name: &str| {
         let value = status.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));
         value.and_then(|value| value.split_whitespace().next()).unwrap_or_default().to_owned()
     };
     let user = user.to_string();
-    let mut wanted = vec![("Uid", user.as_str())];
+    let mut expected = vec![("Uid", user.as_str())];
     if user != "0" {
-        wanted.extend([("Gid", user.as_str()), ("CapBnd", "0000000000000000"), ("NoNewPrivs", "1")]);
+        expected.extend([("Gid", user.as_str()), ("CapBnd", "0000000000000000"), ("NoNewPrivs", "1")]);
     }
-    let mut missing: Vec<String> = wanted
+    let mut missing: Vec<String> = expected
         .into_iter()
         .filter(|(name, want)| field(name) != *want)
         .map(|(name, want)| format!("{name} {want} but {}", field(name)))

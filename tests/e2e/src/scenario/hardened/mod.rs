@@ -10,14 +10,14 @@ pub mod stream;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use super::stage::Stage;
+use super::harness::Harness;
 use super::{Extent, Scenario};
 use crate::helm::Helm;
-use crate::progress::say;
+use crate::progress::log_progress;
 use crate::report::assertion::{Assertion, Failed};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use crate::tools::Tool;
-use checks::Candidate;
+use checks::HardenedChart;
 use stream::Passes;
 
 pub const PLACED: Scenario = Scenario {
@@ -48,7 +48,7 @@ pub const LEFT_OUT: Scenario = Scenario {
 /// Each pass that affects this chart, with the assertion that fails without it.
 ///
 /// `advertise` has no effect, because the chart already sets the brokers' addresses.
-const WITHOUT: [(&str, Assertion); 7] = [
+const PASS_ASSERTIONS: [(&str, Assertion); 7] = [
     ("placement", Assertion::Placement),
     ("checksum", Assertion::Rollout),
     ("security", Assertion::User),
@@ -59,41 +59,44 @@ const WITHOUT: [(&str, Assertion); 7] = [
 ];
 
 /// The environment variable that restricts the scenario to one pass, for debugging.
-const ONLY: &str = "RMQ_E2E_WITHOUT";
+const FILTER_VARIABLE: &str = "RMQ_E2E_WITHOUT";
 
 /// The original chart runs brokers as root.
 const AS_ROOT: &str = "broker.runAsRoot=true";
 const AS_IMAGE_USER: &str = "broker.runAsRoot=false";
 
-fn placed(stage: &mut Stage, _: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let world = &stage.world;
-    for helm in Helm::both(world)? {
-        let classic = stream::rendered(&helm, "placed", AS_ROOT)?;
-        let passed = stream::post_rendered(world, &classic, Passes::None)?;
-        Assertion::Unchanged.check(classic == passed, || format!("the stream of {} has changed", helm.name))?;
+fn placed(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    for helm in Helm::all_versions(testbed)? {
+        let original = stream::rendered(&helm, "placed", AS_ROOT)?;
+        let passed = stream::post_rendered(testbed, &original, Passes::None)?;
+        Assertion::Unchanged.check(original == passed, || format!("the stream of {} has changed", helm.name))?;
     }
-    checks::may_share_a_node(world)?;
-    Candidate::new(world, "placed", AS_ROOT, Passes::All)?.is_taken_and_placed()?;
-    world.clear_namespace("placed")
+    checks::may_share_a_node(testbed)?;
+    HardenedChart::new(testbed, "placed", AS_ROOT, Passes::All)?.check_apply_and_placement()?;
+    testbed.force_drain_namespace("placed")
 }
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    judge(stage, "classic", AS_ROOT, Passes::All, measured)?;
-    stage.world.clear_namespace("classic")
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    check_all(harness, "classic", AS_ROOT, Passes::All, measured)?;
+    harness.testbed.force_drain_namespace("classic")
 }
 
-fn left_out(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let only = std::env::var(ONLY).ok();
+fn left_out(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let only = std::env::var(FILTER_VARIABLE).ok();
     if only.is_none() {
-        judge(stage, "image-user", AS_IMAGE_USER, Passes::All, measured).context("the control, with every pass")?;
-        stage.world.clear_namespace("image-user")?;
+        check_all(harness, "image-user", AS_IMAGE_USER, Passes::All, measured)
+            .context("the control, with every pass")?;
+        harness.testbed.force_drain_namespace("image-user")?;
     }
     let mut survivors = Vec::new();
-    for (pass, assertion) in WITHOUT.into_iter().filter(|(pass, _)| only.as_ref().is_none_or(|only| only == pass)) {
-        match fails_without(stage, pass, assertion) {
+    for (pass, assertion) in
+        PASS_ASSERTIONS.into_iter().filter(|(pass, _)| only.as_ref().is_none_or(|only| only == pass))
+    {
+        match fails_without(harness, pass, assertion) {
             Ok(text) => measured.notes.push(text),
             Err(error) => survivors.push(format!("{error:#}")),
         }
@@ -103,24 +106,30 @@ fn left_out(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
 }
 
 /// Fails unless the chart, hardened without one pass, fails at that pass's assertion.
-fn fails_without(stage: &Stage, pass: &'static str, wanted: Assertion) -> Result<String> {
-    say(&format!("without {pass} it must fail at {wanted}"));
+fn fails_without(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
+    log_progress(&format!("without {pass} it must fail at {expected}"));
     let namespace = format!("no-{pass}");
-    let ended = judge(stage, &namespace, AS_ROOT, Passes::AllBut(pass), &mut Measured::default());
-    stage.world.restore_nodes()?;
-    stage.world.clear_namespace(&namespace)?;
-    let Err(error) = ended else { bail!("without {pass} every check passes, and {wanted} must fail") };
-    if Failed::of(&error) != Some(wanted) {
-        bail!("without {pass} it must fail at {wanted}, and fails otherwise: {error:#}");
+    let result = check_all(harness, &namespace, AS_ROOT, Passes::AllBut(pass), &mut Measurements::default());
+    harness.testbed.restore_nodes()?;
+    harness.testbed.force_drain_namespace(&namespace)?;
+    let Err(error) = result else { bail!("without {pass} every check passes, and {expected} must fail") };
+    if Failed::assertion_of(&error) != Some(expected) {
+        bail!("without {pass} it must fail at {expected}, and fails otherwise: {error:#}");
     }
     let text = format!("without {pass}: {error:#}");
-    say(&text);
+    log_progress(&text);
     Ok(text)
 }
 
 /// Hardens the chart and runs all checks.
-fn judge(stage: &Stage, namespace: &str, user: &str, passes: Passes, measured: &mut Measured) -> Result<()> {
-    Candidate::new(&stage.world, namespace, user, passes)?.judge(measured)
+fn check_all(
+    harness: &Harness,
+    namespace: &str,
+    user: &str,
+    passes: Passes,
+    measured: &mut Measurements,
+) -> Result<()> {
+    HardenedChart::new(&harness.testbed, namespace, user, passes)?.check_all(measured)
 }
 
 #[cfg(test)]
@@ -128,13 +137,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_pages_tell_of_every_pass_that_is_left_out() {
-        let rows: Vec<String> = WITHOUT.iter().map(|(pass, assertion)| format!("| {pass} | `{assertion}` |")).collect();
+    fn docs_list_every_omitted_pass() {
+        let rows: Vec<String> =
+            PASS_ASSERTIONS.iter().map(|(pass, assertion)| format!("| {pass} | `{assertion}` |")).collect();
         for page in [include_str!("../../../../../docs/e2e.md"), include_str!("../../../../../docs/zh/e2e.md")] {
             let (_, rest) = page.split_once("<!-- without -->\n").unwrap();
             let (table, _) = rest.split_once("<!-- /without -->").unwrap();
-            let found: Vec<&str> = table.lines().skip(2).collect();
-            assert_eq!(found, rows);
+            let actual: Vec<&str> = table.lines().skip(2).collect();
+            assert_eq!(actual, rows);
         }
     }
 }

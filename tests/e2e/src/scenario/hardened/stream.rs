@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::helm::Helm;
 use crate::process::output;
 use crate::release::Release;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 const CHART: &str = "tests/e2e/charts/raft";
 
@@ -30,14 +30,14 @@ pub enum Passes {
 
 /// Returns the chart as Helm renders it.
 pub fn rendered(helm: &Helm, namespace: &str, set: &str) -> Result<String> {
-    helm.done(&["template", Release::NAME, CHART, "-n", namespace, "--set", set])
+    helm.run(&["template", Release::NAME, CHART, "-n", namespace, "--set", set])
 }
 
 /// Runs `rmq post-render` on the manifests.
-pub fn post_rendered(world: &World, stream: &str, passes: Passes) -> Result<String> {
-    let (file, config) = (world.scratch.path("stream.yaml"), world.scratch.path("passes.json"));
+pub fn post_rendered(testbed: &Testbed, stream: &str, passes: Passes) -> Result<String> {
+    let (file, config) = (testbed.scratch.path("stream.yaml"), testbed.scratch.path("passes.json"));
     std::fs::write(&file, stream)?;
-    let mut rmq = Command::new(&world.tools.rmq);
+    let mut rmq = Command::new(&testbed.tools.rmq);
     rmq.args(["post-render", "-q"]);
     match passes {
         Passes::None => {}
@@ -56,21 +56,21 @@ pub fn post_rendered(world: &World, stream: &str, passes: Passes) -> Result<Stri
 }
 
 /// Runs `kubectl apply`, with unknown fields and warnings as errors.
-pub fn apply(world: &World, stream: &str) -> Result<()> {
-    kubectl_apply(world, stream, &[]).map(drop)
+pub fn apply(testbed: &Testbed, stream: &str) -> Result<()> {
+    kubectl_apply(testbed, stream, &[]).map(drop)
 }
 
 /// Returns the objects that result from a server-side dry run.
-pub fn would_apply(world: &World, stream: &str) -> Result<Vec<Value>> {
-    let printed = kubectl_apply(world, stream, &["--dry-run=server", "-o", "json"])?;
+pub fn would_apply(testbed: &Testbed, stream: &str) -> Result<Vec<Value>> {
+    let printed = kubectl_apply(testbed, stream, &["--dry-run=server", "-o", "json"])?;
     let mut list: Value = serde_json::from_slice(&printed).context("kubectl printed no JSON")?;
     list["items"].as_array_mut().map(std::mem::take).context("kubectl printed no list")
 }
 
-fn kubectl_apply(world: &World, stream: &str, more: &[&str]) -> Result<Vec<u8>> {
-    let file = world.scratch.path("apply.yaml");
+fn kubectl_apply(testbed: &Testbed, stream: &str, more: &[&str]) -> Result<Vec<u8>> {
+    let file = testbed.scratch.path("apply.yaml");
     std::fs::write(&file, stream)?;
-    let mut kubectl = world.kubectl();
+    let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--validate=strict", "--warnings-as-errors"]).args(more).arg("-f").arg(file);
     output(&mut kubectl)
 }

@@ -8,14 +8,14 @@ mod objects;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use super::stage::Stage;
+use super::harness::Harness;
 use super::{Extent, Scenario};
-use crate::helm::{Helm, objects_of};
+use crate::helm::{Helm, parse_objects};
 use crate::manifest;
 use crate::report::assertion::Assertion;
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, Testbed};
 use crate::tools::Tool;
-use crate::world::{NODES, World};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "helm",
@@ -31,35 +31,35 @@ pub(super) const CHART: &str = "charts/rocketmq";
 const VALUES: [&str; 2] = ["-f", "examples/by-address.yaml"];
 const RELEASE: &str = "orders";
 /// A second release in the same namespace, with the chart's default values.
-const SECOND: &str = "audit";
+const SECOND_RELEASE: &str = "audit";
 /// A valid and an invalid change of the values.
 const CHANGE: &str = "broker.config.sendMessageThreadPoolNums=8";
 const BROKEN: &str = "broker.replicas=1";
 
-fn run(stage: &mut Stage, measured: &mut Measured) -> Result<()> {
-    stage.spend()?;
-    let world = &stage.world;
-    NODES.iter().try_for_each(|(node, _)| world.cordon(node, true))?;
-    for helm in Helm::both(world)? {
-        let trial = Trial { world, helm: &helm, namespace: helm.name };
-        let forgotten = Assertion::Helm.holds_if(trial.run().context(helm.name))?;
-        measured.notes.push(format!("{} without the post-renderer: {forgotten}", helm.name));
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
+    for helm in Helm::all_versions(testbed)? {
+        let test = HelmTest { testbed, helm: &helm, namespace: helm.name };
+        let without_renderer = Assertion::Helm.attribute(test.run().context(helm.name))?;
+        measured.notes.push(format!("{} without the post-renderer: {without_renderer}", helm.name));
     }
-    world.restore_nodes()
+    testbed.restore_nodes()
 }
 
 /// The test of one Helm version in one namespace.
-struct Trial<'a> {
-    world: &'a World,
+struct HelmTest<'a> {
+    testbed: &'a Testbed,
     helm: &'a Helm,
     namespace: &'a str,
 }
 
-impl Trial<'_> {
+impl HelmTest<'_> {
     /// Runs all checks, and returns Helm's error for an install without the post-renderer.
     fn run(&self) -> Result<String> {
-        self.world.create_namespace(self.namespace)?;
-        let forgotten = self.nothing_is_installed_without_the_post_renderer()?;
+        self.testbed.create_namespace(self.namespace)?;
+        let without_renderer = self.nothing_is_installed_without_the_post_renderer()?;
         self.nothing_is_installed_from_broken_values()?;
         let first = self.install()?;
         self.a_second_release_fits_beside_it(&first)?;
@@ -68,8 +68,8 @@ impl Trial<'_> {
         self.upgrade_and_rollback(&first)?;
         self.test()?;
         self.uninstall(&first)?;
-        self.world.vacate_namespace(self.namespace)?;
-        Ok(forgotten)
+        self.testbed.drain_namespace(self.namespace)?;
+        Ok(without_renderer)
     }
 
     /// Returns the Helm arguments for a command on the release, followed by additional arguments.
@@ -81,86 +81,90 @@ impl Trial<'_> {
     /// Returns the output of `rmq render` for the release's values, with Helm's labels and annotations.
     fn expected(&self, more: &[&str]) -> Result<Vec<Value>> {
         let arguments: Vec<&str> = VALUES.iter().chain(more).copied().collect();
-        let rendered = manifest::render(&self.world.tools, RELEASE, self.namespace, &arguments)?;
-        Ok(rendered.iter().map(objects::of_release).collect())
+        let rendered = manifest::render(&self.testbed.tools, RELEASE, self.namespace, &arguments)?;
+        Ok(rendered.iter().map(objects::with_helm_metadata).collect())
     }
 
     fn live(&self, objects: &[Value]) -> Result<Vec<Value>> {
-        objects.iter().map(|object| self.world.client().read(object)).collect()
+        objects.iter().map(|object| self.testbed.client().read(object)).collect()
     }
 
     fn nothing_is_installed_without_the_post_renderer(&self) -> Result<String> {
-        let refused = self.helm.refused(&self.call("install", &[]))?;
-        ensure!(refused.words.contains("InstallWithRmqPostRenderer"), "it is not named:\n{}", refused.words);
-        self.nothing_is_there()?;
-        Ok(refused.words)
+        let rejected = self.helm.expect_failure(&self.call("install", &[]))?;
+        ensure!(rejected.stderr.contains("InstallWithRmqPostRenderer"), "it is not named:\n{}", rejected.stderr);
+        self.ensure_empty()?;
+        Ok(rejected.stderr)
     }
 
     fn nothing_is_installed_from_broken_values(&self) -> Result<()> {
-        let refused = self.helm.refused_with_post_renderer(&self.call("install", &["--set", BROKEN]))?;
-        ensure!(refused.report.contains("RMQ404"), "the report has no reason:\n{}", refused.report);
-        let is_shown = refused.words.contains("RMQ404");
-        ensure!(is_shown == self.helm.shows_reasons, "Helm says:\n{}", refused.words);
-        self.nothing_is_there()
+        let rejected = self.helm.expect_failure_with_post_renderer(&self.call("install", &["--set", BROKEN]))?;
+        ensure!(rejected.report.contains("RMQ404"), "the report has no reason:\n{}", rejected.report);
+        let is_shown = rejected.stderr.contains("RMQ404");
+        ensure!(is_shown == self.helm.shows_renderer_errors, "Helm says:\n{}", rejected.stderr);
+        self.ensure_empty()
     }
 
-    fn nothing_is_there(&self) -> Result<()> {
-        let releases = self.helm.done(&["list", "--all-namespaces", "-q"])?;
+    fn ensure_empty(&self) -> Result<()> {
+        let releases = self.helm.run(&["list", "--all-namespaces", "-q"])?;
         ensure!(releases.trim().is_empty(), "there is a release: {releases}");
-        let left = objects::in_namespace(self.world, self.namespace)?;
-        ensure!(left.is_empty(), "something is there: {left:?}");
+        let remaining = objects::in_namespace(self.testbed, self.namespace)?;
+        ensure!(remaining.is_empty(), "something is there: {remaining:?}");
         Ok(())
     }
 
     /// Installs the release and returns the live objects.
     fn install(&self) -> Result<Vec<Value>> {
-        self.helm.rendered(&self.call("install", &[]))?;
+        self.helm.run_with_post_renderer(&self.call("install", &[]))?;
         let expected = self.expected(&[])?;
         let live = self.live(&expected)?;
         objects::ensure_live(&expected, &live)?;
-        objects::ensure_no_others(self.world, self.namespace, &expected)?;
-        let manifest = self.helm.done(&["get", "manifest", RELEASE, "-n", self.namespace])?;
-        let manifest = objects_of(self.world, self.namespace, &manifest)?;
+        objects::ensure_no_others(self.testbed, self.namespace, &expected)?;
+        let manifest = self.helm.run(&["get", "manifest", RELEASE, "-n", self.namespace])?;
+        let manifest = parse_objects(self.testbed, self.namespace, &manifest)?;
         objects::ensure_same(&expected, &manifest).context("helm get manifest")?;
-        objects::wait_for_claims(self.world, self.namespace, &expected)?;
+        objects::wait_for_pvcs(self.testbed, self.namespace, &expected)?;
         self.live(&expected)
     }
 
     fn a_second_release_fits_beside_it(&self, first: &[Value]) -> Result<()> {
-        let of_second = ["-n", self.namespace];
-        self.helm.rendered(&[&["install", SECOND, CHART][..], &of_second].concat())?;
+        let namespace_flags = ["-n", self.namespace];
+        self.helm.run_with_post_renderer(&[&["install", SECOND_RELEASE, CHART][..], &namespace_flags].concat())?;
         objects::ensure_unchanged(first, &self.live(first)?).context("a second release")?;
-        self.helm.done(&[&["uninstall", SECOND][..], &of_second].concat())?;
+        self.helm.run(&[&["uninstall", SECOND_RELEASE][..], &namespace_flags].concat())?;
         objects::ensure_unchanged(first, &self.live(first)?).context("a second release is gone")
     }
 
     fn the_same_values_change_nothing(&self, first: &[Value]) -> Result<()> {
-        self.helm.rendered(&self.call("upgrade", &[]))?;
+        self.helm.run_with_post_renderer(&self.call("upgrade", &[]))?;
         objects::ensure_unchanged(first, &self.live(first)?)
     }
 
     fn a_refused_upgrade_changes_nothing(&self, first: &[Value]) -> Result<()> {
-        let forgotten = self.helm.refused(&self.call("upgrade", &["--set", CHANGE]))?;
-        ensure!(forgotten.words.contains("InstallWithRmqPostRenderer"), "it is not named:\n{}", forgotten.words);
-        let refused = self.helm.refused_with_post_renderer(&self.call("upgrade", &["--set", BROKEN]))?;
-        ensure!(refused.report.contains("RMQ404"), "the report has no reason:\n{}", refused.report);
+        let without_renderer = self.helm.expect_failure(&self.call("upgrade", &["--set", CHANGE]))?;
+        ensure!(
+            without_renderer.stderr.contains("InstallWithRmqPostRenderer"),
+            "it is not named:\n{}",
+            without_renderer.stderr
+        );
+        let rejected = self.helm.expect_failure_with_post_renderer(&self.call("upgrade", &["--set", BROKEN]))?;
+        ensure!(rejected.report.contains("RMQ404"), "the report has no reason:\n{}", rejected.report);
         objects::ensure_unchanged(first, &self.live(first)?)
     }
 
     fn upgrade_and_rollback(&self, first: &[Value]) -> Result<()> {
-        self.helm.rendered(&self.call("upgrade", &["--set", CHANGE]))?;
+        self.helm.run_with_post_renderer(&self.call("upgrade", &["--set", CHANGE]))?;
         let expected = self.expected(&["--set", CHANGE])?;
         let live = self.live(&expected)?;
         objects::ensure_live(&expected, &live)?;
         ensure!(objects::ensure_unchanged(first, &live).is_err(), "the upgrade has changed nothing");
-        self.helm.done(&["rollback", RELEASE, "1", "-n", self.namespace])?;
+        self.helm.run(&["rollback", RELEASE, "1", "-n", self.namespace])?;
         let expected = self.expected(&[])?;
         objects::ensure_live(&expected, &self.live(&expected)?)
     }
 
     /// No Pod can start here, so `helm test` must fail. Only the Job that it creates is checked.
     fn test(&self) -> Result<()> {
-        self.helm.refused(&["test", RELEASE, "-n", self.namespace, "--timeout", "2s"])?;
+        self.helm.expect_failure(&["test", RELEASE, "-n", self.namespace, "--timeout", "2s"])?;
         let mut expected = self.expected(&["--only", "smoke-test"])?;
         for job in &mut expected {
             objects::make_hook(job);
@@ -169,7 +173,7 @@ impl Trial<'_> {
     }
 
     fn uninstall(&self, first: &[Value]) -> Result<()> {
-        self.helm.done(&["uninstall", RELEASE, "-n", self.namespace])?;
-        objects::ensure_removed(self.world, self.namespace, first)
+        self.helm.run(&["uninstall", RELEASE, "-n", self.namespace])?;
+        objects::ensure_removed(self.testbed, self.namespace, first)
     }
 }

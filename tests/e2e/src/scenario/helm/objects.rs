@@ -6,13 +6,13 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
-use super::{RELEASE, SECOND};
+use super::{RELEASE, SECOND_RELEASE};
 use crate::process::wait_for;
 use crate::scenario::apply::compare;
-use crate::world::World;
+use crate::testbed::Testbed;
 
 /// The names of the objects that Kubernetes creates in every namespace.
-const BY_ITSELF: [&str; 2] = ["kube-root-ca.crt", "default"];
+const DEFAULT_OBJECTS: [&str; 2] = ["kube-root-ca.crt", "default"];
 /// The namespaced kinds that `rmq` renders, those that their controllers create, and Helm's release Secrets.
 const KINDS: [(&str, &str); 10] = [
     ("v1", "ConfigMap"),
@@ -28,7 +28,7 @@ const KINDS: [(&str, &str); 10] = [
 ];
 
 /// Returns a rendered object with the labels and annotations that the chart adds.
-pub fn of_release(rendered: &Value) -> Value {
+pub fn with_helm_metadata(rendered: &Value) -> Value {
     let mut object = rendered.clone();
     let metadata = &mut object["metadata"];
     metadata["labels"]["app.kubernetes.io/managed-by"] = json!("Helm");
@@ -48,11 +48,15 @@ pub fn make_hook(job: &mut Value) {
 /// Fails unless the live objects have every expected field, exactly the expected labels, and Helm's ownership
 /// annotation.
 pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
-    compare::ensure_holds(expected, live)?;
+    compare::ensure_subset(expected, live)?;
     for (expected, live) in expected.iter().zip(live) {
-        let (wanted, found) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
+        let (expected_labels, actual) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
         let is_added_by_server = live["kind"] == "Job";
-        ensure!(wanted == found || is_added_by_server, "{}: labels {found}, not {wanted}", name(live));
+        ensure!(
+            expected_labels == actual || is_added_by_server,
+            "{}: labels {actual}, not {expected_labels}",
+            name(live)
+        );
         let is_hook = !live["metadata"]["annotations"]["helm.sh/hook"].is_null();
         let owner = &live["metadata"]["annotations"]["meta.helm.sh/release-name"];
         ensure!(is_hook || owner == RELEASE, "{} belongs to {owner}", name(live));
@@ -61,29 +65,29 @@ pub fn ensure_live(expected: &[Value], live: &[Value]) -> Result<()> {
 }
 
 /// Fails unless both lists contain the same objects, in any order.
-pub fn ensure_same(expected: &[Value], found: &[Value]) -> Result<()> {
+pub fn ensure_same(expected: &[Value], actual: &[Value]) -> Result<()> {
     let sorted = |objects: &[Value]| {
         let mut objects = objects.to_vec();
         objects.sort_by_key(name);
         objects
     };
-    let (expected, found) = (sorted(expected), sorted(found));
-    ensure!(expected.len() == found.len(), "{} objects, not {}", found.len(), expected.len());
-    compare::ensure_holds(&expected, &found)?;
-    compare::ensure_holds(&found, &expected)
+    let (expected, actual) = (sorted(expected), sorted(actual));
+    ensure!(expected.len() == actual.len(), "{} objects, not {}", actual.len(), expected.len());
+    compare::ensure_subset(&expected, &actual)?;
+    compare::ensure_subset(&actual, &expected)
 }
 
 /// Fails if anything but a status has changed, or if Helm has rewritten an object.
 pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     let (before, after): (Vec<Value>, Vec<Value>) =
-        (before.iter().map(written).collect(), after.iter().map(written).collect());
-    compare::ensure_holds(&before, &after)?;
-    compare::ensure_holds(&after, &before)
+        (before.iter().map(user_fields).collect(), after.iter().map(user_fields).collect());
+    compare::ensure_subset(&before, &after)?;
+    compare::ensure_subset(&after, &before)
 }
 
 /// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of other managers than
 /// Helm.
-fn written(object: &Value) -> Value {
+fn user_fields(object: &Value) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {
         fields.remove("status");
@@ -98,58 +102,58 @@ fn written(object: &Value) -> Value {
 }
 
 /// Returns the kind and name of every object in a namespace, except for those that Kubernetes creates by default.
-pub fn in_namespace(world: &World, namespace: &str) -> Result<BTreeSet<String>> {
-    let mut found = BTreeSet::new();
+pub fn in_namespace(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<String>> {
+    let mut actual = BTreeSet::new();
     for (api_version, kind) in KINDS {
-        for mut object in world.client().list(api_version, kind, Some(namespace))? {
+        for mut object in testbed.client().list(api_version, kind, Some(namespace))? {
             object["kind"] = json!(kind);
-            found.insert(name(&object));
+            actual.insert(name(&object));
         }
     }
-    found.retain(|name| BY_ITSELF.iter().all(|own| !name.ends_with(&format!(" {own}"))));
-    Ok(found)
+    actual.retain(|name| DEFAULT_OBJECTS.iter().all(|own| !name.ends_with(&format!(" {own}"))));
+    Ok(actual)
 }
 
 /// Fails if the namespace has an unexpected object, other than Pods, PVCs and Helm's release Secrets.
-pub fn ensure_no_others(world: &World, namespace: &str, expected: &[Value]) -> Result<()> {
+pub fn ensure_no_others(testbed: &Testbed, namespace: &str, expected: &[Value]) -> Result<()> {
     let expected: BTreeSet<String> = expected.iter().map(name).collect();
-    let mut found = in_namespace(world, namespace)?;
-    found.retain(|name| {
-        let comes_by_itself = ["Pod ", "PersistentVolumeClaim "].iter().any(|kind| name.starts_with(kind));
-        !expected.contains(name) && !comes_by_itself && !name.starts_with("Secret sh.helm.release.v1.")
+    let mut actual = in_namespace(testbed, namespace)?;
+    actual.retain(|name| {
+        let is_generated = ["Pod ", "PersistentVolumeClaim "].iter().any(|kind| name.starts_with(kind));
+        !expected.contains(name) && !is_generated && !name.starts_with("Secret sh.helm.release.v1.")
     });
-    ensure!(found.is_empty(), "rmq renders no {found:?}");
+    ensure!(actual.is_empty(), "rmq renders no {actual:?}");
     Ok(())
 }
 
 /// Waits until every local volume is bound to its PVC, so that later upgrades are tested against bound volumes.
-pub fn wait_for_claims(world: &World, namespace: &str, objects: &[Value]) -> Result<()> {
+pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let volumes = objects.iter().filter(|object| object["kind"] == "PersistentVolume").count();
     wait_for("claims with a volume", Duration::from_secs(30), || {
-        let claims = world.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
+        let claims = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
         let bound = claims.iter().filter(|claim| claim["status"]["phase"] == "Bound").count();
         Ok((bound == volumes).then_some(()))
     })
 }
 
 /// Waits until only the brokers' PVCs, their volumes and the last test Job remain of a release.
-pub fn ensure_removed(world: &World, namespace: &str, objects: &[Value]) -> Result<()> {
+pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| object["kind"] == "StatefulSet");
     let with_claims = groups.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
     let claims: u64 = with_claims.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
-    let mut left = BTreeSet::new();
+    let mut remaining = BTreeSet::new();
     let removed = wait_for("end of the release", Duration::from_secs(20), || {
-        left = in_namespace(world, namespace)?;
-        left.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND}-")));
+        remaining = in_namespace(testbed, namespace)?;
+        remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
         let is_kept = |name: &String| name.starts_with("PersistentVolumeClaim store-");
         let is_test = |name: &String| name.contains("-smoke-test");
-        let kept = left.iter().filter(|name| is_kept(name)).count();
-        let others = left.iter().filter(|name| !is_kept(name) && !is_test(name)).count();
+        let kept = remaining.iter().filter(|name| is_kept(name)).count();
+        let others = remaining.iter().filter(|name| !is_kept(name) && !is_test(name)).count();
         Ok((others == 0 && u64::try_from(kept)? == claims).then_some(()))
     });
-    ensure!(removed.is_ok(), "{claims} claims should be left, but there are {left:?}");
+    ensure!(removed.is_ok(), "{claims} claims should be left, but there are {remaining:?}");
     for volume in objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
-        let live = world.client().read(volume)?;
+        let live = testbed.client().read(volume)?;
         ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", name(volume));
     }
     Ok(())

@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 use super::manifests::{at, broker_pod, broker_services, object, remove, remove_argument, rewrite};
 
 /// An offset that gives an unused node port.
-const ELSEWHERE: u64 = 100;
+const UNUSED_PORT_OFFSET: u64 = 100;
 
 /// A broker's VIP port, which in-cluster clients and replicas use, is `listenPort` minus this offset.
-const VIP: u64 = 2;
+const VIP_PORT_OFFSET: u64 = 2;
 
 pub fn wrong_peer_name(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "dLegerPeers", |_, line| Some(line.replace("-headless", "-peers")))
@@ -23,7 +23,7 @@ pub fn not_published_before_ready(objects: &mut [Value]) -> Result<()> {
     remove(&mut object(objects, "Service", "broker-headless")?["spec"], "publishNotReadyAddresses")
 }
 
-pub fn one_after_the_other(objects: &mut [Value]) -> Result<()> {
+pub fn ordered_ready(objects: &mut [Value]) -> Result<()> {
     *at(object(objects, "StatefulSet", "broker")?, "/spec/podManagementPolicy")? = json!("OrderedReady");
     let knows_a_leader = "grep -qE 'ChangeRoleTo(Leader|Follower)' /home/rocketmq/logs/broker.log";
     *at(broker_pod(objects)?, "/containers/0/readinessProbe")? =
@@ -41,7 +41,7 @@ pub fn node_port_differs(objects: &mut [Value]) -> Result<()> {
     for service in services {
         for port in at(service, "/spec/ports")?.as_array_mut().context("no ports")? {
             let node_port = port["nodePort"].as_u64().context("no node port")?;
-            port["nodePort"] = json!(node_port + ELSEWHERE);
+            port["nodePort"] = json!(node_port + UNUSED_PORT_OFFSET);
         }
     }
     Ok(())
@@ -62,19 +62,19 @@ pub fn vip_port_missing(objects: &mut [Value]) -> Result<()> {
         let ports = at(service, "/spec/ports")?.as_array_mut().context("no ports")?;
         let highest = ports.iter().filter_map(|port| port["port"].as_u64()).max().context("no port")?;
         let before = ports.len();
-        ports.retain(|port| port["port"] != highest - VIP);
-        ensure!(ports.len() + 1 == before, "no port {} to take away", highest - VIP);
+        ports.retain(|port| port["port"] != highest - VIP_PORT_OFFSET);
+        ensure!(ports.len() + 1 == before, "no port {} to take away", highest - VIP_PORT_OFFSET);
     }
     Ok(())
 }
 
 pub fn shell_as_first_process(objects: &mut [Value]) -> Result<()> {
     let container = at(broker_pod(objects)?, "/containers/0")?;
-    let words = [&container["command"], &container["args"]].into_iter().filter_map(|words| words.as_array());
-    let words: Vec<String> = words.flatten().filter_map(Value::as_str).map(|word| format!("'{word}'")).collect();
-    ensure!(words.iter().any(|word| word == "'java'"), "the container does not run java");
+    let args = [&container["command"], &container["args"]].into_iter().filter_map(|args| args.as_array());
+    let args: Vec<String> = args.flatten().filter_map(Value::as_str).map(|arg| format!("'{arg}'")).collect();
+    ensure!(args.iter().any(|arg| arg == "'java'"), "the container does not run java");
     container["command"] = json!(["sh", "-c"]);
-    container["args"] = json!([format!("{}; true", words.join(" "))]);
+    container["args"] = json!([format!("{}; true", args.join(" "))]);
     Ok(())
 }
 
@@ -91,7 +91,7 @@ pub fn root_user(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-pub fn store_beside_the_claim(objects: &mut [Value]) -> Result<()> {
+pub fn store_outside_pvc(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "storePathRootDir", |_, _| Some("storePathRootDir=/home/rocketmq/logs/store".to_owned()))
 }
 
@@ -103,17 +103,17 @@ pub fn wrong_controller_port(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "controllerAddr", |_, line| Some(line.replace(":9878", ":9876")))
 }
 
-pub fn unknown_copy_address(objects: &mut [Value]) -> Result<()> {
+pub fn unknown_replication_address(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "brokerIP2", |_, line| Some(line.replace("-headless", "-copies")))
 }
 
 /// A broker's Service exposes only the client ports, not the replication port.
-pub fn copies_through_service(objects: &mut [Value]) -> Result<()> {
+pub fn replication_through_service(objects: &mut [Value]) -> Result<()> {
     rewrite(objects, "brokerIP2", |_, line| line.split('.').next().map(str::to_owned))
 }
 
 /// The second broker advertises the first broker's address.
-pub fn twins(objects: &mut [Value]) -> Result<()> {
+pub fn duplicate_address(objects: &mut [Value]) -> Result<()> {
     for key in ["brokerIP1", "listenPort"] {
         let mut first = String::new();
         rewrite(objects, key, |number, line| {
@@ -126,7 +126,7 @@ pub fn twins(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
-pub fn identity_beside_the_claim(objects: &mut [Value]) -> Result<()> {
+pub fn identity_outside_pvc(objects: &mut [Value]) -> Result<()> {
     let elsewhere = "storePathBrokerIdentity=/home/rocketmq/logs/brokerIdentity";
     rewrite(objects, "storePathRootDir", |_, line| Some(format!("{line}\n{elsewhere}")))
 }
@@ -142,7 +142,7 @@ pub fn controllers_on_empty_dirs(objects: &mut [Value]) -> Result<()> {
     remove(spec, "volumeClaimTemplates")
 }
 
-pub fn no_offset_copy(objects: &mut [Value]) -> Result<()> {
+pub fn no_offset_replication(objects: &mut [Value]) -> Result<()> {
     remove_argument(at(broker_pod(objects)?, "/containers/1")?, "--copy-offsets")
 }
 
@@ -155,18 +155,18 @@ pub fn proxy_port_differs(objects: &mut [Value]) -> Result<()> {
     let ports = at(object(objects, "Service", "proxy")?, "/spec/ports")?.as_array_mut().context("no ports")?;
     let remoting = ports.iter_mut().find(|port| port["name"] == "remoting").context("no port for remoting")?;
     let node_port = remoting["nodePort"].as_u64().context("no node port")?;
-    remoting["nodePort"] = json!(node_port + ELSEWHERE);
+    remoting["nodePort"] = json!(node_port + UNUSED_PORT_OFFSET);
     Ok(())
 }
 
-pub fn copies_kept_out(objects: &mut [Value]) -> Result<()> {
+pub fn replication_blocked(objects: &mut [Value]) -> Result<()> {
     let rules = at(object(objects, "NetworkPolicy", "broker")?, "/spec/ingress")?.as_array_mut().context("no rules")?;
     rules.retain(|rule| rule["ports"][0]["port"] != 10912);
     Ok(())
 }
 
 /// Makes the proxies authenticate with the credentials in this Secret.
-pub fn other_account_inside(objects: &mut [Value], secret: &str) -> Result<()> {
+pub fn wrong_proxy_credentials(objects: &mut [Value], secret: &str) -> Result<()> {
     let volumes = at(object(objects, "Deployment", "proxy")?, "/spec/template/spec/volumes")?;
     let mut volumes = volumes.as_array_mut().into_iter().flatten();
     let secrets = volumes.find(|volume| volume["name"] == "secrets").context("no volume with Secrets")?;
@@ -175,9 +175,9 @@ pub fn other_account_inside(objects: &mut [Value], secret: &str) -> Result<()> {
 }
 
 /// Leaves the name servers in RocketMQ's default TLS test mode, in which each generates a self-signed certificate.
-pub fn own_certificate(objects: &mut [Value]) -> Result<()> {
+pub fn self_signed_certificate(objects: &mut [Value]) -> Result<()> {
     let pod = at(object(objects, "StatefulSet", "namesrv")?, "/spec/template/spec")?;
-    let words = at(pod, "/containers/0/args")?.as_array_mut().context("no arguments")?;
-    words.retain(|word| word != "-Dtls.test.mode.enable=false");
+    let args = at(pod, "/containers/0/args")?.as_array_mut().context("no arguments")?;
+    args.retain(|arg| arg != "-Dtls.test.mode.enable=false");
     Ok(())
 }

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::edits;
 use crate::report::assertion::Assertion;
-use crate::scenario::stage::WITH_CONTROLLERS;
+use crate::scenario::harness::WITH_CONTROLLERS;
 
 /// A single fault to inject into the manifests.
 pub struct Mutant {
@@ -123,14 +123,14 @@ pub const MUTANTS: &[Mutant] = &[
         change: "`storePathRootDir` is beside the claim",
         assertion: Assertion::Persistence,
         size: Size::One,
-        edit: edits::store_beside_the_claim,
+        edit: edits::store_outside_pvc,
     },
     Mutant {
         name: "ordered",
         change: "`podManagementPolicy: OrderedReady`, and a readiness probe that wants a leader",
         assertion: Assertion::Started,
         size: Size::Three,
-        edit: edits::one_after_the_other,
+        edit: edits::ordered_ready,
     },
     Mutant {
         name: "wrong-peer",
@@ -165,28 +165,28 @@ pub const MUTANTS: &[Mutant] = &[
         change: "the second broker has the first one's `brokerIP1` and `listenPort`",
         assertion: Assertion::OneLeader,
         size: Size::Controllers,
-        edit: edits::twins,
+        edit: edits::duplicate_address,
     },
     Mutant {
         name: "copy-address",
         change: "`brokerIP2` is a name that nobody resolves",
         assertion: Assertion::DnsName,
         size: Size::Controllers,
-        edit: edits::unknown_copy_address,
+        edit: edits::unknown_replication_address,
     },
     Mutant {
         name: "copy-port",
         change: "`brokerIP2` is the Service of the broker, which does not open port 10912",
         assertion: Assertion::Ready,
         size: Size::Controllers,
-        edit: edits::copies_through_service,
+        edit: edits::replication_through_service,
     },
     Mutant {
         name: "identity",
         change: "`storePathBrokerIdentity` is beside the claim",
         assertion: Assertion::Persistence,
         size: Size::Controllers,
-        edit: edits::identity_beside_the_claim,
+        edit: edits::identity_outside_pvc,
     },
     Mutant {
         name: "forgetful",
@@ -200,7 +200,7 @@ pub const MUTANTS: &[Mutant] = &[
         change: "the coordinator runs without `--copy-offsets`",
         assertion: Assertion::PositionsKept,
         size: Size::Controllers,
-        edit: edits::no_offset_copy,
+        edit: edits::no_offset_replication,
     },
 ];
 
@@ -210,26 +210,26 @@ mod tests {
 
     /// Parses a table row into pairs of mutant name and assertion.
     fn pairs(row: &str) -> Vec<(&str, String)> {
-        let words: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
-        let (assertion, names) = words.split_last().unwrap();
+        let names_and_assertion: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
+        let (assertion, names) = names_and_assertion.split_last().unwrap();
         names.iter().map(|name| (*name, (*assertion).to_owned())).collect()
     }
 
     #[test]
-    fn the_pages_have_every_mutant_with_its_assertion() {
-        let mut wanted: Vec<_> = MUTANTS.iter().map(|mutant| (mutant.name, mutant.assertion.to_string())).collect();
-        wanted.sort();
+    fn docs_list_every_mutant_with_its_assertion() {
+        let mut expected: Vec<_> = MUTANTS.iter().map(|mutant| (mutant.name, mutant.assertion.to_string())).collect();
+        expected.sort();
         for page in [include_str!("../../../../../docs/e2e.md"), include_str!("../../../../../docs/zh/e2e.md")] {
             let (_, rest) = page.split_once("<!-- mutants -->\n").unwrap();
             let (table, _) = rest.split_once("<!-- /mutants -->").unwrap();
-            let mut found: Vec<_> = table.lines().skip(2).flat_map(pairs).collect();
-            found.sort();
-            assert_eq!(found, wanted, "the mutants of docs/e2e.md and docs/zh/e2e.md");
+            let mut actual: Vec<_> = table.lines().skip(2).flat_map(pairs).collect();
+            actual.sort();
+            assert_eq!(actual, expected, "the mutants of docs/e2e.md and docs/zh/e2e.md");
         }
     }
 
     #[test]
-    fn names_are_fit_for_namespaces_and_differ() {
+    fn names_are_unique_and_valid_in_namespaces() {
         let names: std::collections::BTreeSet<&str> = MUTANTS.iter().map(|mutant| mutant.name).collect();
         assert_eq!(names.len(), MUTANTS.len());
         let is_fit = |name: &&str| name.chars().all(|c| c.is_ascii_lowercase() || c == '-');
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn no_fault_is_planted_where_its_place_is_missing() {
+    fn every_edit_fails_if_its_target_is_missing() {
         for mutant in MUTANTS {
             assert!((mutant.edit)(&mut []).is_err(), "{}", mutant.name);
         }

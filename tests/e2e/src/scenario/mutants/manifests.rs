@@ -32,8 +32,8 @@ pub fn remove(object: &mut Value, field: &str) -> Result<()> {
 pub fn remove_argument(container: &mut Value, prefix: &str) -> Result<()> {
     let before = container.clone();
     for field in ["command", "args"] {
-        if let Some(words) = container.get_mut(field).and_then(Value::as_array_mut) {
-            words.retain(|word| !word.as_str().is_some_and(|word| word.starts_with(prefix)));
+        if let Some(args) = container.get_mut(field).and_then(Value::as_array_mut) {
+            args.retain(|arg| !arg.as_str().is_some_and(|arg| arg.starts_with(prefix)));
         }
     }
     ensure!(*container != before, "container {} has no argument {prefix}", before["name"]);
@@ -43,11 +43,11 @@ pub fn remove_argument(container: &mut Value, prefix: &str) -> Result<()> {
 /// Returns the per-broker Services.
 pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
     let prefix = format!("{}-broker-", Release::NAME);
-    let is_one = |object: &&mut Value| {
+    let is_per_broker = |object: &&mut Value| {
         let name = object["metadata"]["name"].as_str().and_then(|name| name.strip_prefix(&prefix));
         object["kind"] == "Service" && name.is_some_and(|name| name.parse::<u16>().is_ok())
     };
-    objects.iter_mut().filter(is_one).collect()
+    objects.iter_mut().filter(is_per_broker).collect()
 }
 
 /// Rewrites the lines of a key in every broker's config file. Fails if a file lacks the key.

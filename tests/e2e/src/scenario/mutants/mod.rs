@@ -6,19 +6,19 @@
 mod edits;
 mod list;
 pub mod manifests;
-pub mod of_accounts;
+pub mod security;
 
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 
-use super::stage::Stage;
-use super::{Extent, FIVE, Scenario, trial};
-use crate::progress::say;
+use super::harness::Harness;
+use super::{Extent, ROCKETMQ_5, Scenario, cluster_checks};
+use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::{Assertion, Failed};
-use crate::report::measured::Measured;
+use crate::report::measured::Measurements;
 use list::{MUTANTS, Mutant, Size};
 
 pub const SCENARIO: Scenario = Scenario {
@@ -27,22 +27,22 @@ pub const SCENARIO: Scenario = Scenario {
             passes",
     extent: Extent::All,
     tools: &[],
-    run: |stage, measured| run(stage, measured, |mutant| mutant.size != Size::Controllers),
+    run: |harness, measured| run(harness, measured, |mutant| mutant.size != Size::Controllers),
 };
 
-pub const OF_CONTROLLERS: Scenario = Scenario {
+pub const WITH_CONTROLLERS: Scenario = Scenario {
     name: "mutants-controllers",
     about: "controller mode on 5.5.0: `mutants` with the faults that are specific to this mode",
     extent: Extent::All,
-    tools: &[FIVE],
-    run: |stage, measured| run(stage, measured, |mutant| mutant.size == Size::Controllers),
+    tools: &[ROCKETMQ_5],
+    run: |harness, measured| run(harness, measured, |mutant| mutant.size == Size::Controllers),
 };
 
 /// The environment variable that restricts the scenario to one mutant, for debugging.
-const ONLY: &str = "RMQ_E2E_MUTANT";
+const FILTER_VARIABLE: &str = "RMQ_E2E_MUTANT";
 
-fn run(stage: &mut Stage, measured: &mut Measured, is_wanted: fn(&Mutant) -> bool) -> Result<()> {
-    let only = std::env::var(ONLY).ok();
+fn run(harness: &mut Harness, measured: &mut Measurements, is_wanted: fn(&Mutant) -> bool) -> Result<()> {
+    let only = std::env::var(FILTER_VARIABLE).ok();
     let is_chosen = |mutant: &&Mutant| match &only {
         Some(name) => mutant.name == name,
         None => is_wanted(mutant),
@@ -51,18 +51,18 @@ fn run(stage: &mut Stage, measured: &mut Measured, is_wanted: fn(&Mutant) -> boo
     ensure!(!mutants.is_empty(), "there is no such mutant");
     let mut survivors = Vec::new();
     for size in [Size::One, Size::Three, Size::Controllers] {
-        let of_size: Vec<&&Mutant> = mutants.iter().filter(|mutant| mutant.size == size).collect();
-        if of_size.is_empty() {
+        let same_size: Vec<&&Mutant> = mutants.iter().filter(|mutant| mutant.size == size).collect();
+        if same_size.is_empty() {
             continue;
         }
-        control(stage, size, measured).context("the control, in which no fault is planted")?;
+        control(harness, size, measured).context("the control, in which no fault is planted")?;
         if size == Size::Controllers {
             // Eighteen servers at once are too many for two cores.
-            stage.spend()?;
+            harness.delete_shared_cluster()?;
         }
-        for mutant in of_size {
-            match judge(stage, mutant) {
-                Ok(took) => measured.notes.push(found(mutant, took)),
+        for mutant in same_size {
+            match test_mutant(harness, mutant) {
+                Ok(took) => measured.notes.push(describe_detection(mutant, took)),
                 Err(error) => survivors.push(format!("{error:#}")),
             }
         }
@@ -71,61 +71,61 @@ fn run(stage: &mut Stage, measured: &mut Measured, is_wanted: fn(&Mutant) -> boo
     Ok(())
 }
 
-fn found(mutant: &Mutant, took: Duration) -> String {
+fn describe_detection(mutant: &Mutant, took: Duration) -> String {
     let text = format!("{} fails at {} after {:.1} s", mutant.name, mutant.assertion, took.as_secs_f64());
-    say(&text);
+    log_progress(&text);
     text
 }
 
 /// Runs all checks on an unmutated cluster.
-fn control(stage: &mut Stage, size: Size, measured: &mut Measured) -> Result<()> {
-    say(&format!("the control of {} must pass every check", size.text()));
+fn control(harness: &mut Harness, size: Size, measured: &mut Measurements) -> Result<()> {
+    log_progress(&format!("the control of {} must pass every check", size.text()));
     if size != Size::One {
-        let release = stage.three_nodes(measured)?;
-        return trial::run(release, measured);
+        let release = harness.shared_cluster(measured)?;
+        return cluster_checks::run(release, measured);
     }
-    let installed = Release::install(&stage.world, "control", &size.arguments());
-    let passed = Assertion::ApiServer.holds_if(installed).and_then(|release| trial::run(&release, measured));
-    stage.world.vacate_namespace("control")?;
+    let installed = Release::install(&harness.testbed, "control", &size.arguments());
+    let passed = Assertion::ApiServer.attribute(installed).and_then(|release| cluster_checks::run(&release, measured));
+    harness.testbed.drain_namespace("control")?;
     passed
 }
 
 /// Injects a fault, and fails unless the expected assertion fails. Returns the time until that failure.
-fn judge(stage: &Stage, mutant: &Mutant) -> Result<Duration> {
-    say(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.change));
+fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
+    log_progress(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.change));
     let namespace = format!("mutant-{}", mutant.name);
-    let ended = try_out(stage, mutant, &namespace);
-    stage.world.vacate_namespace(&namespace)?;
-    let (failure, took) = ended?;
-    let wanted = mutant.assertion;
-    let Err(error) = failure else { bail!("{} passes every check, and must fail at {wanted}", mutant.name) };
-    if Failed::of(&error) != Some(wanted) {
-        bail!("{} must fail at {wanted}, and fails otherwise: {error:#}", mutant.name);
+    let result = run_checks(harness, mutant, &namespace);
+    harness.testbed.drain_namespace(&namespace)?;
+    let (failure, took) = result?;
+    let expected = mutant.assertion;
+    let Err(error) = failure else { bail!("{} passes every check, and must fail at {expected}", mutant.name) };
+    if Failed::assertion_of(&error) != Some(expected) {
+        bail!("{} must fail at {expected}, and fails otherwise: {error:#}", mutant.name);
     }
-    say(&format!("{error:#}"));
+    log_progress(&format!("{error:#}"));
     Ok(took)
 }
 
 /// Returns the result of a mutant's checks, and the time since its manifests were applied. Fails if the fault cannot be
 /// injected.
-fn try_out(stage: &Stage, mutant: &Mutant, namespace: &str) -> Result<(Result<()>, Duration)> {
-    let mut planted = Err(anyhow::anyhow!("rmq did not render"));
+fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Result<()>, Duration)> {
+    let mut injected = Err(anyhow::anyhow!("rmq did not render"));
     let begin = std::time::Instant::now();
-    let installed = Release::install_changed(&stage.world, namespace, &mutant.size.arguments(), |objects| {
-        planted = plant(mutant, objects);
+    let installed = Release::install_modified(&harness.testbed, namespace, &mutant.size.arguments(), |objects| {
+        injected = inject(mutant, objects);
         Ok(())
     });
-    planted.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
-    match Assertion::ApiServer.holds_if(installed) {
-        Err(refused) => Ok((Err(refused), begin.elapsed())),
+    injected.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
+    match Assertion::ApiServer.attribute(installed) {
+        Err(rejected) => Ok((Err(rejected), begin.elapsed())),
         Ok(release) => {
-            let ended = trial::run(&release, &mut Measured::default());
-            Ok((ended, release.applied.elapsed()))
+            let result = cluster_checks::run(&release, &mut Measurements::default());
+            Ok((result, release.applied.elapsed()))
         }
     }
 }
 
-fn plant(mutant: &Mutant, objects: &mut [Value]) -> Result<()> {
+fn inject(mutant: &Mutant, objects: &mut [Value]) -> Result<()> {
     let before = objects.to_vec();
     (mutant.edit)(objects)?;
     ensure!(*objects != *before, "the edit changes nothing");

@@ -9,48 +9,48 @@ use anyhow::{Result, bail};
 use crate::network::Host;
 
 /// The timeout for a response on a busy machine.
-pub const PATIENCE: Duration = Duration::from_secs(5);
+pub const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long to wait when no response is expected. A response normally arrives within a millisecond.
-pub const QUIET: Duration = Duration::from_millis(300);
+pub const SILENCE_TIMEOUT: Duration = Duration::from_millis(300);
 
 /// The result of a connection attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// The server's name and the source address that it saw, such as `net-a 10.244.1.2`.
-    Said(String),
+    Reply(String),
     Refused,
     /// No response arrived in time.
-    Silence,
+    Timeout,
     /// The kernel has no route to the address.
     NoRoute,
 }
 
 /// Returns the reply of `host` to a client with this source address.
-pub fn said(host: &Host, to: Ipv4Addr) -> Answer {
-    Answer::Said(format!("{} {to}", host.name()))
+pub fn reply_from(host: &Host, to: Ipv4Addr) -> Answer {
+    Answer::Reply(format!("{} {to}", host.name()))
 }
 
 /// Runs a closure in a host's network namespace, or in the fabric.
-pub fn at<T: Send>(place: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
-    match place {
-        Some(host) => host.inside(work),
+pub fn at<T: Send>(origin: Option<&Host>, work: impl FnOnce() -> T + Send) -> Result<T> {
+    match origin {
+        Some(host) => host.in_namespace(work),
         None => Ok(work()),
     }
 }
 
 /// Connects from a host or from the fabric. `limit` applies separately to connecting and to reading.
 pub fn dial(from: Option<&Host>, (address, port): (Ipv4Addr, u16), limit: Duration) -> Result<Answer> {
-    let said = at(from, || -> std::io::Result<String> {
-        let mut said = String::new();
-        connect((address, port), limit)?.read_to_string(&mut said)?;
-        Ok(said)
+    let reply = at(from, || -> std::io::Result<String> {
+        let mut reply = String::new();
+        connect((address, port), limit)?.read_to_string(&mut reply)?;
+        Ok(reply)
     })?;
-    match said {
-        Ok(said) => Ok(Answer::Said(said)),
+    match reply {
+        Ok(reply) => Ok(Answer::Reply(reply)),
         Err(error) => match error.kind() {
             ErrorKind::ConnectionRefused => Ok(Answer::Refused),
-            ErrorKind::TimedOut | ErrorKind::WouldBlock => Ok(Answer::Silence),
+            ErrorKind::TimedOut | ErrorKind::WouldBlock => Ok(Answer::Timeout),
             ErrorKind::NetworkUnreachable | ErrorKind::HostUnreachable => Ok(Answer::NoRoute),
             _ => bail!("dialling {address}:{port}: {error}"),
         },
@@ -65,7 +65,7 @@ fn connect(target: (Ipv4Addr, u16), limit: Duration) -> std::io::Result<TcpStrea
 
 /// Starts a server that replies with the host's name and the client's address, until the run ends.
 pub fn listen(host: &Host, port: u16) -> Result<()> {
-    let listener = host.inside(|| TcpListener::bind(("0.0.0.0", port)))??;
+    let listener = host.in_namespace(|| TcpListener::bind(("0.0.0.0", port)))??;
     let name = host.name().to_owned();
     std::thread::spawn(move || {
         for stream in listener.incoming().flatten() {
@@ -78,7 +78,7 @@ pub fn listen(host: &Host, port: u16) -> Result<()> {
 
 /// Starts an echo server, which runs until the run ends.
 pub fn echo(host: &Host, port: u16) -> Result<()> {
-    let listener = host.inside(|| TcpListener::bind(("0.0.0.0", port)))??;
+    let listener = host.in_namespace(|| TcpListener::bind(("0.0.0.0", port)))??;
     std::thread::spawn(move || {
         for stream in listener.incoming().flatten() {
             std::thread::spawn(move || std::io::copy(&mut &stream, &mut &stream));
@@ -88,15 +88,15 @@ pub fn echo(host: &Host, port: u16) -> Result<()> {
 }
 
 /// A persistent connection to an echo server.
-pub struct Line(TcpStream);
+pub struct Connection(TcpStream);
 
-impl Line {
+impl Connection {
     pub fn open(from: Option<&Host>, target: (Ipv4Addr, u16)) -> Result<Self> {
-        Ok(Self(at(from, || connect(target, PATIENCE))??))
+        Ok(Self(at(from, || connect(target, TIMEOUT))??))
     }
 
     /// Returns true if a byte is echoed within `limit`.
-    pub fn lives(&mut self, limit: Duration) -> bool {
+    pub fn is_alive(&mut self, limit: Duration) -> bool {
         let mut byte = [0];
         let has_limit = self.0.set_read_timeout(Some(limit)).is_ok();
         has_limit && self.0.write_all(b"x").is_ok() && self.0.read_exact(&mut byte).is_ok()

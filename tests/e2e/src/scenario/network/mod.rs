@@ -1,19 +1,19 @@
 //! Tests the simulated network itself, on which all scenarios with node failures or partitions rely.
 //!
-//! The Services have no selectors, and the test writes their EndpointSlices, so no Pod is needed.
+//! The Services have no selectors, and the test writes their `EndpointSlices`, so no Pod is needed.
 
 mod dial;
 mod faults;
-mod lab;
+mod fixture;
 mod names;
-mod ways;
+mod routing;
 
 use anyhow::Result;
 
-use super::stage::Stage;
+use super::harness::Harness;
 use super::{Extent, Scenario};
-use crate::report::measured::Measured;
-use lab::Lab;
+use crate::report::measured::Measurements;
+use fixture::Fixture;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network",
@@ -23,10 +23,10 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-fn run(stage: &mut Stage, _: &mut Measured) -> Result<()> {
-    let mut lab = Lab::new(&stage.world)?;
-    ways::prove(&lab)?;
-    names::prove(&lab)?;
-    faults::prove(&mut lab)?;
-    stage.world.delete_namespace(lab::NAMESPACE)
+fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
+    let mut fixture = Fixture::new(&harness.testbed)?;
+    routing::check(&fixture)?;
+    names::check(&fixture)?;
+    faults::check(&mut fixture)?;
+    harness.testbed.delete_namespace(fixture::NAMESPACE)
 }

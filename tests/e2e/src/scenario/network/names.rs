@@ -7,21 +7,22 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 
-use super::lab::{Lab, NAMESPACE, NODES};
-use crate::network::dns::{Additions, ask, resolv_conf};
+use super::fixture::{Fixture, NAMESPACE, NODES};
+use crate::network::dns::{Additions, query, resolv_conf};
 use crate::process::wait_for;
 
 /// A lookup that takes longer than this has hit a resolver timeout.
-const AT_ONCE: Duration = Duration::from_secs(2);
+const MAX_LOOKUP_TIME: Duration = Duration::from_secs(2);
 
-pub fn prove(lab: &Lab) -> Result<()> {
-    names_lead_to_hosts_and_services(lab)?;
-    pods_need_not_write_whole_names(lab)?;
-    names_can_be_added(lab)
+pub fn check(fixture: &Fixture) -> Result<()> {
+    names_resolve(fixture)?;
+    short_names_resolve(fixture)?;
+    names_can_be_added(fixture)
 }
 
-fn names_lead_to_hosts_and_services(lab: &Lab) -> Result<()> {
-    let (a, b, one) = (lab.a.address().to_string(), lab.b.address().to_string(), lab.service("one")?.to_string());
+fn names_resolve(fixture: &Fixture) -> Result<()> {
+    let (a, b, one) =
+        (fixture.a.address().to_string(), fixture.b.address().to_string(), fixture.service("one")?.to_string());
     let full = |name: &str| format!("{name}.{NAMESPACE}.svc.cluster.local");
     resolves(&full("headless"), "A", &[&a, &b])?;
     resolves(&full("net-a.headless"), "A", &[&a])?;
@@ -34,30 +35,30 @@ fn names_lead_to_hosts_and_services(lab: &Lab) -> Result<()> {
     resolves(&reverse(&one), "PTR", &[&format!("{}.", full("one"))])
 }
 
-fn pods_need_not_write_whole_names(lab: &Lab) -> Result<()> {
-    let path = lab.world.scratch.path("network-resolv.conf");
+fn short_names_resolve(fixture: &Fixture) -> Result<()> {
+    let path = fixture.testbed.scratch.path("network-resolv.conf");
     std::fs::write(&path, resolv_conf(NAMESPACE))?;
-    let (a, one) = (lab.a.address(), lab.service("one")?);
+    let (a, one) = (fixture.a.address(), fixture.service("one")?);
     let cases = [("net-a.headless", Some(a)), ("one", Some(one)), ("one.network.svc", Some(one)), ("nobody", None)];
     for (name, want) in cases {
         let script = format!("mount --bind {} /etc/resolv.conf && getent ahostsv4 {name}", path.display());
         let start = Instant::now();
-        let found = lab.b.command("unshare").args(["--mount", "sh", "-c", &script]).output()?;
+        let found = fixture.b.command("unshare").args(["--mount", "sh", "-c", &script]).output()?;
         let first = String::from_utf8_lossy(&found.stdout).split_whitespace().next().map(str::to_owned);
         let want = want.map(|address: Ipv4Addr| address.to_string());
         ensure!(first == want, "in a Pod {name} leads to {first:?}, not to {want:?}");
-        ensure!(start.elapsed() < AT_ONCE, "in a Pod the answer for {name} took {:?}", start.elapsed());
+        ensure!(start.elapsed() < MAX_LOOKUP_TIME, "in a Pod the answer for {name} took {:?}", start.elapsed());
     }
     Ok(())
 }
 
-fn names_can_be_added(lab: &Lab) -> Result<()> {
-    let mut names = lab.world.dns.lock().unwrap_or_else(PoisonError::into_inner);
+fn names_can_be_added(fixture: &Fixture) -> Result<()> {
+    let mut names = fixture.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner);
     let address = NODES[0].to_string();
     let hosts = vec![("broker-0".to_owned(), NODES[0])];
     names.change(&Additions { hosts, ..Additions::default() })?;
     resolves("broker-0", "A", &[&address])?;
-    let wrong = Additions { inside: "    // this is no comment".into(), ..Additions::default() };
+    let wrong = Additions { server_lines: "    // this is no comment".into(), ..Additions::default() };
     ensure!(names.change(&wrong).is_err(), "CoreDNS takes a Corefile that is wrong");
     resolves("broker-0", "A", &[&address]).context("after a Corefile that is wrong")?;
     names.change(&Additions::default())?;
@@ -69,7 +70,7 @@ fn resolves(name: &str, kind: &str, want: &[&str]) -> Result<()> {
     let want: BTreeSet<String> = want.iter().map(|record| (*record).to_owned()).collect();
     let mut got = BTreeSet::new();
     wait_for("such answer", Duration::from_secs(10), || {
-        got = ask(name, kind)?.into_iter().collect();
+        got = query(name, kind)?.into_iter().collect();
         Ok((got == want).then_some(()))
     })
     .with_context(|| format!("{name} {kind}: expected {want:?}, got {got:?}"))

@@ -1,0 +1,64 @@
+//! A disk that can lose power, which discards all unflushed writes.
+//!
+//! Other volumes are on a tmpfs, where every write of a killed process survives. This one is a loop-mounted file
+//! system, whose image file holds only the data that would have reached a real disk.
+
+use std::fs::File;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, bail};
+
+use crate::process::output;
+use crate::sandbox::Scratch;
+
+/// The image is sparse, so only written blocks use memory.
+const SIZE: u64 = 1 << 30;
+
+/// A file system that stays mounted on a directory for the rest of the run.
+#[derive(Debug)]
+pub struct Disk {
+    image: PathBuf,
+    recovered: PathBuf,
+}
+
+impl Disk {
+    /// Creates an ext4 file system and mounts it on a directory.
+    pub fn mount_at(dir: &Path, scratch: &Scratch) -> Result<Self> {
+        std::fs::create_dir_all(dir)?;
+        let disk = Self { image: scratch.path("disk.img"), recovered: scratch.dir("disk-found")? };
+        File::create(&disk.image)?.set_len(SIZE)?;
+        output(Command::new("mkfs.ext4").args(["-q", "-E", "nodiscard"]).arg(&disk.image))?;
+        mount(&disk.image, dir)?;
+        Ok(disk)
+    }
+
+    /// Resets a directory on the disk to its content after a power failure. No process may be writing to it.
+    pub fn lose_power(&self, dir: &Path) -> Result<()> {
+        let image = self.image.with_extension("found");
+        self.copy(&image)?;
+        mount(&image, &self.recovered)?;
+        let name = dir.file_name().context("a folder without a name")?;
+        output(Command::new("rm").arg("-rf").arg(dir))?;
+        output(Command::new("cp").arg("-a").arg(self.recovered.join(name)).arg(dir))?;
+        output(Command::new("umount").arg(&self.recovered))?;
+        std::fs::remove_file(&image).context("cannot remove the copy of the disk")
+    }
+
+    /// Copies the image, and retries if the kernel wrote to it meanwhile, so that the copy is consistent.
+    fn copy(&self, to: &Path) -> Result<()> {
+        let written = || std::fs::metadata(&self.image).and_then(|image| image.modified());
+        for _ in 0..20 {
+            let before = written()?;
+            output(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(to))?;
+            if written()? == before {
+                return Ok(());
+            }
+        }
+        bail!("the disk is written to all the time")
+    }
+}
+
+fn mount(image: &Path, dir: &Path) -> Result<()> {
+    output(Command::new("mount").args(["-o", "loop"]).arg(image).arg(dir)).map(drop)
+}

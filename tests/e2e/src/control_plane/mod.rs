@@ -1,0 +1,251 @@
+//! The control plane: the real etcd, API server, scheduler and controller manager, running on the fabric.
+
+pub mod client;
+pub mod disk;
+mod kind;
+pub mod nodes;
+pub mod storage;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+
+use crate::network::GATEWAY;
+use crate::node::Nodes;
+use crate::process::{self, Daemon, wait_for};
+use crate::sandbox::Scratch;
+use client::Client;
+
+/// The Service CIDR.
+pub const SERVICE_RANGE: &str = "10.96.0.0/16";
+
+/// The bearer token of the cluster administrator.
+pub const TOKEN: &str = "e2e";
+
+const NODE_KUBECONFIG: &str = "kubeconfig-of-nodes";
+
+/// The controllers that the tests depend on. The others would only use CPU.
+const CONTROLLERS: [&str; 17] = [
+    "deployment-controller",
+    "disruption-controller",
+    "endpointslice-controller",
+    "garbage-collector-controller",
+    "job-controller",
+    "namespace-controller",
+    "node-lifecycle-controller",
+    "persistentvolume-binder-controller",
+    "persistentvolume-protection-controller",
+    "persistentvolumeclaim-protection-controller",
+    "pod-garbage-collector-controller",
+    "replicaset-controller",
+    "root-ca-certificate-publisher-controller",
+    "serviceaccount-controller",
+    "statefulset-controller",
+    "taint-eviction-controller",
+    "ttl-after-finished-controller",
+];
+
+/// The settings that differ between the control planes of a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Settings {
+    /// The name of its scratch subdirectory.
+    pub name: &'static str,
+    /// The API server's port. etcd uses the next two.
+    pub port: u16,
+    /// The node ports that the API server allows.
+    pub node_ports: &'static str,
+}
+
+impl Settings {
+    /// The API server's default node port range.
+    pub const DEFAULT_NODE_PORTS: &str = "30000-32767";
+}
+
+/// The rolling update behaviour of the StatefulSet controller.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RolloutBehaviour {
+    /// The behaviour of the current Kubernetes version.
+    Current,
+    /// The behaviour before Kubernetes 1.37: an unavailable Pod does not prevent the controller from deleting the next.
+    Legacy,
+}
+
+/// A running control plane.
+#[derive(Debug)]
+pub struct ControlPlane {
+    pub client: Client,
+    /// For `kubectl`, CoreDNS and Helm.
+    pub kubeconfig: PathBuf,
+    port: u16,
+    nodes: Nodes,
+    daemons: Mutex<Vec<Daemon>>,
+}
+
+impl ControlPlane {
+    /// Starts etcd and the API server, and waits until the API server is ready.
+    pub fn start(kubernetes: &Path, scratch: &Scratch, settings: Settings) -> Result<Self> {
+        let dir = scratch.dir(settings.name)?;
+        write_credentials(&dir, settings.port)?;
+        let etcd = Daemon::start("etcd", &mut etcd(kubernetes, &dir, settings.port), &dir.join("etcd.log"))?;
+        let mut api_server = api_server(kubernetes, &dir, settings);
+        let api_server = Daemon::start("kube-apiserver", &mut api_server, &dir.join("apiserver.log"))?;
+        let client = Client::new(&format!("https://127.0.0.1:{}", settings.port), TOKEN);
+        let mut daemons = vec![etcd, api_server];
+        wait_for("ready API server", Duration::from_secs(90), || {
+            daemons.iter_mut().try_for_each(Daemon::check)?;
+            Ok(client.is_ready().then_some(()))
+        })?;
+        Ok(Self {
+            client,
+            kubeconfig: dir.join("kubeconfig"),
+            port: settings.port,
+            nodes: Nodes::Simulated,
+            daemons: Mutex::new(daemons),
+        })
+    }
+
+    /// Starts the scheduler and the controllers.
+    pub fn start_controllers(&mut self, kubernetes: &Path, nodes: Nodes) -> Result<()> {
+        self.nodes = nodes;
+        let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
+        let scheduler = start_scheduler(kubernetes, dir, &self.kubeconfig)?;
+        let controllers = start_controllers(kubernetes, dir, &self.kubeconfig, RolloutBehaviour::Current, nodes)?;
+        self.daemons.lock().unwrap_or_else(PoisonError::into_inner).extend([scheduler, controllers]);
+        Ok(())
+    }
+
+    /// Restarts the controller manager with this StatefulSet rollout behaviour.
+    pub fn set_rollout_behaviour(&self, kubernetes: &Path, behaviour: RolloutBehaviour) -> Result<()> {
+        let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
+        let mut daemons = self.daemons.lock().unwrap_or_else(PoisonError::into_inner);
+        // The controller manager was started last. Stop it first, because two instances would conflict.
+        drop(daemons.pop());
+        daemons.push(start_controllers(kubernetes, dir, &self.kubeconfig, behaviour, self.nodes)?);
+        Ok(())
+    }
+
+    /// Installs the CRDs from a directory, and waits until they are established.
+    pub fn install_crds(&self, kubernetes: &Path, crds: &Path) -> Result<()> {
+        let mut apply = self.kubectl(kubernetes);
+        process::output(apply.args(["apply", "--server-side", "-f"]).arg(crds))?;
+        let mut wait = self.kubectl(kubernetes);
+        wait.args(["wait", "--for=condition=Established", "--timeout=30s", "-f"]);
+        process::output(wait.arg(crds)).map(drop)
+    }
+
+    /// Returns the host and port at which Pods reach the API server.
+    pub fn address(&self) -> (String, u16) {
+        (GATEWAY.to_string(), self.port)
+    }
+
+    /// Returns the kubeconfig for real nodes, which reach the API server at the fabric's address.
+    pub fn node_kubeconfig(&self) -> PathBuf {
+        self.kubeconfig.with_file_name(NODE_KUBECONFIG)
+    }
+
+    /// Returns the path of the API server's certificate.
+    pub fn certificate(&self) -> PathBuf {
+        self.kubeconfig.with_file_name("certificates").join("apiserver.crt")
+    }
+
+    /// Fails if a control plane process has exited.
+    pub fn check(&self) -> Result<()> {
+        self.daemons.lock().unwrap_or_else(PoisonError::into_inner).iter_mut().try_for_each(Daemon::check)
+    }
+
+    /// Returns a `kubectl` command for this control plane.
+    pub fn kubectl(&self, kubernetes: &Path) -> Command {
+        let mut command = Command::new(kubernetes.join("kubectl"));
+        command.env("KUBECONFIG", &self.kubeconfig);
+        command
+    }
+}
+
+/// Writes the service account signing key, the administrator's token file and the kubeconfigs.
+fn write_credentials(dir: &Path, port: u16) -> Result<()> {
+    let (private, public) = (dir.join("tokens.key"), dir.join("tokens.pub"));
+    let mut generate = Command::new("openssl");
+    generate.args(["genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048", "-out"]).arg(&private);
+    process::output(&mut generate)?;
+    process::output(Command::new("openssl").args(["pkey", "-pubout", "-in"]).arg(&private).arg("-out").arg(&public))?;
+    std::fs::write(dir.join("users.csv"), format!("{TOKEN},admin,admin,system:masters\n"))?;
+    let kubeconfig = serde_json::json!({
+        "apiVersion": "v1",
+        "kind": "Config",
+        "current-context": "e2e",
+        "clusters": [{"name": "e2e", "cluster": {
+            "server": format!("https://127.0.0.1:{port}"), "insecure-skip-tls-verify": true,
+        }}],
+        "users": [{"name": "admin", "user": {"token": TOKEN}}],
+        "contexts": [{"name": "e2e", "context": {"cluster": "e2e", "user": "admin"}}],
+    });
+    std::fs::write(dir.join(NODE_KUBECONFIG), kubeconfig.to_string().replace("127.0.0.1", &GATEWAY.to_string()))?;
+    std::fs::write(dir.join("kubeconfig"), kubeconfig.to_string()).context("cannot write the kubeconfig")
+}
+
+fn etcd(kubernetes: &Path, dir: &Path, port: u16) -> Command {
+    let (clients, peers) = (etcd_address(port), format!("http://127.0.0.1:{}", port + 2));
+    let mut command = Command::new(kubernetes.join("etcd"));
+    command.arg("--data-dir").arg(dir.join("etcd"));
+    command.arg(format!("--listen-client-urls={clients}")).arg(format!("--advertise-client-urls={clients}"));
+    command.arg(format!("--listen-peer-urls={peers}")).arg(format!("--initial-advertise-peer-urls={peers}"));
+    command.arg(format!("--initial-cluster=default={peers}")).args(["--unsafe-no-fsync", "--log-level=warn"]);
+    command
+}
+
+fn etcd_address(port: u16) -> String {
+    format!("http://127.0.0.1:{}", port + 1)
+}
+
+fn api_server(kubernetes: &Path, dir: &Path, settings: Settings) -> Command {
+    let mut command = Command::new(kubernetes.join("kube-apiserver"));
+    let in_dir = |flag: &str, name: &str| format!("{flag}={}", dir.join(name).display());
+    command.args([
+        // Pods connect to the fabric's address, for which the certificate is issued.
+        "--bind-address=0.0.0.0",
+        "--authorization-mode=RBAC",
+        "--service-account-issuer=https://kubernetes.default.svc",
+        "--endpoint-reconciler-type=none",
+        "--kubelet-preferred-address-types=InternalIP",
+        // Installers set this flag. By default, the API server rejects all privileged containers.
+        "--allow-privileged=true",
+    ]);
+    command.arg(format!("--advertise-address={GATEWAY}"));
+    command.arg(format!("--etcd-servers={}", etcd_address(settings.port)));
+    command.arg(format!("--secure-port={}", settings.port));
+    command.arg(format!("--service-cluster-ip-range={SERVICE_RANGE}"));
+    command.arg(format!("--service-node-port-range={}", settings.node_ports));
+    command.arg(in_dir("--cert-dir", "certificates"));
+    command.arg(in_dir("--token-auth-file", "users.csv"));
+    command.arg(in_dir("--service-account-key-file", "tokens.pub"));
+    command.arg(in_dir("--service-account-signing-key-file", "tokens.key"));
+    command
+}
+
+fn start_scheduler(kubernetes: &Path, dir: &Path, kubeconfig: &Path) -> Result<Daemon> {
+    let mut command = Command::new(kubernetes.join("kube-scheduler"));
+    command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
+    Daemon::start("kube-scheduler", &mut command, &dir.join("scheduler.log"))
+}
+
+fn start_controllers(
+    kubernetes: &Path,
+    dir: &Path,
+    kubeconfig: &Path,
+    behaviour: RolloutBehaviour,
+    nodes: Nodes,
+) -> Result<Daemon> {
+    let mut command = Command::new(kubernetes.join("kube-controller-manager"));
+    command.arg("--kubeconfig").arg(kubeconfig).args(["--leader-elect=false", "--secure-port=0"]);
+    command.arg(format!("--controllers={}", CONTROLLERS.join(",")));
+    // With real nodes, every setting is the default of their version.
+    if nodes == Nodes::Simulated {
+        // The time until a node counts as unreachable is 50 s by default, and shorter here to save time.
+        command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);
+        command.arg(format!("--feature-gates=MaxUnavailableStatefulSet={}", behaviour == RolloutBehaviour::Current));
+    }
+    Daemon::start("kube-controller-manager", &mut command, &dir.join("controllers.log"))
+}

@@ -1,0 +1,116 @@
+//! The `StorageClasses` and their provisioner.
+//!
+//! `on-node` (the default) provisions a directory on the selected node, like a local-path provisioner, which pins the
+//! Pod to that node. `shared` provisions a directory that every node can mount, like network storage.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread;
+use std::time::Duration;
+
+use anyhow::Result;
+use serde_json::{Value, json};
+
+use super::client::Client;
+use crate::kubelet::volumes::{bytes, node_path, shared_path};
+use crate::sandbox::Scratch;
+
+/// The `StorageClass` of node-local volumes.
+const ON_NODE: &str = "on-node";
+
+/// The `StorageClass` of network volumes.
+pub const SHARED: &str = "shared";
+
+/// The thread that provisions volumes. Dropping this stops it.
+#[derive(Debug)]
+pub struct Provisioner(Arc<AtomicBool>);
+
+impl Provisioner {
+    /// Creates the `StorageClasses`, and starts provisioning the PVCs for which the scheduler has selected a node.
+    pub fn start(client: &Client, scratch: &Scratch) -> Result<Self> {
+        for class in [ON_NODE, SHARED] {
+            let is_default = json!({"storageclass.kubernetes.io/is-default-class": (class == ON_NODE).to_string()});
+            client.create(&json!({
+                "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass",
+                "metadata": {"name": class, "annotations": is_default},
+                "provisioner": "rmq.dev/e2e", "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": true,
+            }))?;
+        }
+        let shutdown = Arc::new(AtomicBool::default());
+        let (client, scratch, flag) = (client.clone(), scratch.clone(), Arc::clone(&shutdown));
+        thread::spawn(move || {
+            while !flag.load(Ordering::Relaxed) {
+                // A failed PVC is retried in the next iteration.
+                let _ = provision_all(&client, &scratch);
+                thread::sleep(Duration::from_millis(300));
+            }
+        });
+        Ok(Self(shutdown))
+    }
+}
+
+impl Drop for Provisioner {
+    fn drop(&mut self) {
+        self.0.store(true, Ordering::Relaxed);
+    }
+}
+
+fn provision_all(client: &Client, scratch: &Scratch) -> Result<()> {
+    for pvc in client.list("v1", "PersistentVolumeClaim", None)? {
+        let is_unbound = pvc["spec"]["volumeName"].is_null();
+        let node = pvc["metadata"]["annotations"]["volume.kubernetes.io/selected-node"].as_str();
+        if let (true, Some(node)) = (is_unbound, node) {
+            provision(client, scratch, &pvc, node)?;
+        } else {
+            expand(client, &pvc)?;
+        }
+    }
+    Ok(())
+}
+
+/// Completes a PVC expansion. Only the objects change, because a directory has no size.
+fn expand(client: &Client, pvc: &Value) -> Result<()> {
+    let (requested, capacity) = (&pvc["spec"]["resources"]["requests"], &pvc["status"]["capacity"]);
+    let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), bytes);
+    if capacity.is_null() || capacity == requested || size(capacity)? >= size(requested)? {
+        return Ok(());
+    }
+    let volume =
+        json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": pvc["spec"]["volumeName"]}});
+    client.patch(&volume, "", &json!({"spec": {"capacity": requested}}))?;
+    let metadata = json!({"name": pvc["metadata"]["name"], "namespace": pvc["metadata"]["namespace"]});
+    let pvc = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata});
+    client.patch(&pvc, "/status", &json!({"status": {"capacity": requested}})).map(drop)
+}
+
+fn provision(client: &Client, scratch: &Scratch, pvc: &Value, node: &str) -> Result<()> {
+    let (metadata, spec) = (&pvc["metadata"], &pvc["spec"]);
+    let name = format!("pvc-{}", metadata["uid"].as_str().unwrap_or_default());
+    let path = format!("/volumes/{name}");
+    if client.find(&format!("/api/v1/persistentvolumes/{name}"))?.is_some() {
+        return Ok(());
+    }
+    let mut volume = json!({
+        "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name},
+        "spec": {
+            "storageClassName": spec["storageClassName"], "accessModes": spec["accessModes"],
+            "capacity": spec["resources"]["requests"], "persistentVolumeReclaimPolicy": "Retain",
+            "claimRef": {
+                "apiVersion": "v1", "kind": "PersistentVolumeClaim", "namespace": metadata["namespace"],
+                "name": metadata["name"], "uid": metadata["uid"],
+            },
+        },
+    });
+    if spec["storageClassName"] == SHARED {
+        std::fs::create_dir_all(shared_path(scratch, &path))?;
+        volume["spec"]["nfs"] = json!({"server": "storage.e2e", "path": path});
+    } else {
+        // On a real node, only paths under /var map to the node's disk.
+        let path = format!("/var/lib{path}");
+        std::fs::create_dir_all(node_path(scratch, node, &path))?;
+        volume["spec"]["local"] = json!({"path": path});
+        let on_node = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": [node]});
+        volume["spec"]["nodeAffinity"] = json!({"required": {"nodeSelectorTerms": [{"matchExpressions": [on_node]}]}});
+    }
+    client.create(&volume).map(drop)
+}

@@ -1,0 +1,61 @@
+//! Timeouts that stretch with the machine's load.
+
+use std::time::{Duration, Instant};
+
+/// A timeout that is measured in available CPU time.
+///
+/// When there are more runnable processes than CPUs, only one process's share of the elapsed time counts.
+#[derive(Debug)]
+pub struct Deadline {
+    remaining: Duration,
+    last_sample: Instant,
+}
+
+impl Deadline {
+    /// Starts a timeout that expires after `limit` on an idle machine.
+    pub fn new(limit: Duration) -> Self {
+        Self { remaining: limit, last_sample: Instant::now() }
+    }
+
+    /// Returns true if the timeout has expired. Each call samples the load, so call it often.
+    pub fn has_expired(&mut self) -> bool {
+        let now = Instant::now();
+        let passed = now.duration_since(self.last_sample).mul_f64(cpu_share(&load(), processors()));
+        (self.remaining, self.last_sample) = (self.remaining.saturating_sub(passed), now);
+        self.remaining.is_zero()
+    }
+}
+
+fn processors() -> f64 {
+    std::thread::available_parallelism().ok().and_then(|count| u32::try_from(count.get()).ok()).map_or(1.0, f64::from)
+}
+
+fn load() -> String {
+    std::fs::read_to_string("/proc/loadavg").unwrap_or_default()
+}
+
+/// Returns the CPU share of one runnable process. `load` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL
+/// PID`.
+fn cpu_share(load: &str, processors: f64) -> f64 {
+    let running = load.split(' ').nth(3).and_then(|counts| counts.split('/').next()?.parse().ok());
+    processors / processors.max(running.unwrap_or(0.0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn elapsed_time_scales_with_cpu_share() {
+        for (load, want) in [
+            ("0.20 0.18 0.12 1/80 11206\n", 1.0),
+            ("9.20 5.18 3.12 2/80 11206\n", 1.0),
+            ("9.20 5.18 3.12 8/80 11206\n", 0.25),
+            ("", 1.0),
+        ] {
+            assert!((cpu_share(load, 2.0) - want).abs() < 1e-9, "{load}");
+        }
+        assert!(Deadline::new(Duration::ZERO).has_expired());
+        assert!(!Deadline::new(Duration::from_mins(1)).has_expired());
+    }
+}

@@ -1,0 +1,43 @@
+//! Runs fallible tasks in parallel.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::{Mutex, PoisonError};
+use std::thread;
+
+use anyhow::{Result, anyhow};
+
+/// With more parallel tasks on two cores, clients time out before their first response.
+const MAX_PARALLEL: usize = 2;
+
+/// Calls `run` on each item in parallel. Returns the results in input order, or the first error.
+pub fn try_map<T: Send, R: Send>(
+    items: impl IntoIterator<Item = T, IntoIter: Send>,
+    run: impl Fn(T) -> Result<R> + Sync,
+) -> Result<Vec<R>> {
+    let queue = Mutex::new(items.into_iter().enumerate());
+    let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let work = || {
+        let task =
+            |item| catch_unwind(AssertUnwindSafe(|| run(item))).unwrap_or_else(|_| Err(anyhow!("a thread panicked")));
+        std::iter::from_fn(next).map(|(index, item)| (index, task(item))).collect::<Vec<_>>()
+    };
+    let mut results: Vec<(usize, Result<R>)> = thread::scope(|scope| {
+        let threads: Vec<_> = (0..MAX_PARALLEL).map(|_| scope.spawn(work)).collect();
+        threads.into_iter().flat_map(|task| task.join().unwrap_or_default()).collect()
+    });
+    results.sort_by_key(|(index, _)| *index);
+    results.into_iter().map(|(_, result)| result).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn returns_the_first_error_and_converts_panics() {
+        assert_eq!(try_map([1, 2, 3], |index| Ok(index * 2)).unwrap(), [2, 4, 6]);
+        let failed = try_map([1, 2, 3], |index| if index == 1 { Ok(()) } else { Err(anyhow!("{index}")) });
+        assert_eq!(failed.unwrap_err().to_string(), "2");
+        assert!(try_map([()], |()| -> Result<()> { panic!("on purpose") }).is_err());
+    }
+}

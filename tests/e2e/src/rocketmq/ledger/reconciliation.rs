@@ -1,0 +1,95 @@
+//! Finds lost, duplicated and misplaced messages.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+
+use super::{Acknowledged, Position, Read};
+
+/// The number of examples in an error message.
+const MAX_EXAMPLES: usize = 5;
+
+/// The comparison of acknowledged messages with the messages that were read back.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reconciliation {
+    /// The number of acknowledged messages.
+    pub acknowledged: usize,
+    /// The number of distinct messages that were read.
+    pub read: usize,
+    /// Acknowledged messages that cannot be read.
+    pub lost: Vec<Acknowledged>,
+    /// Acknowledged messages that retention has deleted: their offset is below the queue's minimum offset.
+    pub deleted: Vec<Acknowledged>,
+    /// Positions that were acknowledged for more than one message, with the message IDs.
+    pub duplicate_positions: BTreeMap<Position, Vec<String>>,
+    /// Messages that were read, but not at their acknowledged position.
+    pub misplaced: Vec<Acknowledged>,
+    /// The number of messages that were read more than once.
+    pub read_again: usize,
+    /// The number of messages that were stored although the producer received no acknowledgement.
+    pub unacknowledged: usize,
+}
+
+impl Reconciliation {
+    /// Compares the lists. `min_offsets` holds the minimum offset of each queue, by broker group and queue ID.
+    pub fn new(acknowledged: &[Acknowledged], read: &[Read], min_offsets: &BTreeMap<(String, u32), u64>) -> Self {
+        let mut positions_by_id: BTreeMap<&str, BTreeSet<&Position>> = BTreeMap::new();
+        for read in read {
+            positions_by_id.entry(&read.id).or_default().insert(&read.position);
+        }
+        let mut reconciliation =
+            Self { acknowledged: acknowledged.len(), read: positions_by_id.len(), ..Self::default() };
+        for message in acknowledged {
+            let position = &message.position;
+            let min_offset = min_offsets.get(&(position.broker.clone(), position.queue)).copied().unwrap_or(0);
+            match positions_by_id.get(message.id.as_str()) {
+                Some(positions) if positions.contains(position) => {}
+                Some(_) => reconciliation.misplaced.push(message.clone()),
+                None if position.offset < min_offset => reconciliation.deleted.push(message.clone()),
+                None => reconciliation.lost.push(message.clone()),
+            }
+        }
+        let acknowledged_ids: BTreeSet<&str> = acknowledged.iter().map(|message| message.id.as_str()).collect();
+        reconciliation.duplicate_positions = duplicate_positions(acknowledged);
+        reconciliation.read_again = positions_by_id.values().filter(|positions| positions.len() > 1).count();
+        reconciliation.unacknowledged = positions_by_id.keys().filter(|id| !acknowledged_ids.contains(*id)).count();
+        reconciliation
+    }
+
+    /// Describes the lost messages, with examples and the period in which they were acknowledged.
+    pub fn describe_lost(&self) -> String {
+        let mut text = format!("{} of {} acknowledged messages cannot be read", self.lost.len(), self.acknowledged);
+        let times = || self.lost.iter().map(|message| message.at);
+        if let (Some(first), Some(last)) = (times().min(), times().max()) {
+            let _ = write!(text, "; they were acknowledged from {first} to {last} (ms since 1970)");
+        }
+        for message in self.lost.iter().take(MAX_EXAMPLES) {
+            let _ = write!(text, "\n  {} at {}, acknowledged at {}", message.id, message.position, message.at);
+        }
+        text
+    }
+
+    /// Describes the duplicate positions and the misplaced messages.
+    pub fn describe_positions(&self) -> String {
+        let (twice, misplaced) = (self.duplicate_positions.len(), self.misplaced.len());
+        let mut text = format!(
+            "{twice} positions were acknowledged for more than one message, and {misplaced} messages stand elsewhere \
+             than acknowledged"
+        );
+        for (position, ids) in self.duplicate_positions.iter().take(MAX_EXAMPLES) {
+            let _ = write!(text, "\n  {position}: {}", ids.join(", "));
+        }
+        for message in self.misplaced.iter().take(MAX_EXAMPLES) {
+            let _ = write!(text, "\n  {} is not at {}", message.id, message.position);
+        }
+        text
+    }
+}
+
+fn duplicate_positions(acknowledged: &[Acknowledged]) -> BTreeMap<Position, Vec<String>> {
+    let mut ids: BTreeMap<Position, Vec<String>> = BTreeMap::new();
+    for message in acknowledged {
+        ids.entry(message.position.clone()).or_default().push(message.id.clone());
+    }
+    ids.retain(|_, ids| ids.len() > 1);
+    ids
+}

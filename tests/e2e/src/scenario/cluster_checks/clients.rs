@@ -1,0 +1,78 @@
+//! Checks that an in-cluster client and an external client can produce.
+
+use std::fmt::Write;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, bail, ensure};
+
+use super::CheckContext;
+use crate::release::Release;
+use crate::rocketmq::driver::Driver;
+use crate::scenario::harness::GROUP;
+use crate::scenario::traffic::{ClientKind, Traffic};
+use crate::testbed::NODES;
+
+/// The timeout for the first message, which covers route lookup, connecting and, at worst, an election.
+const FIRST_MESSAGE_TIMEOUT: Duration = Duration::from_secs(12);
+
+/// The timeout of one driver command. The client tries each message three times.
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// How many messages follow the first.
+const MESSAGES: u32 = 20;
+
+/// An in-cluster client's messages are acknowledged.
+pub(super) fn inside_sends(context: &mut CheckContext) -> Result<()> {
+    let client = Traffic::join(context.release, &context.topic, &ClientKind::Inside)?;
+    let journal = send(client.driver(), &context.topic)?;
+    context.inside = Some((client, journal));
+    Ok(())
+}
+
+/// An external client's messages are acknowledged. It uses node addresses and the names in its hosts file.
+pub(super) fn outside_sends(context: &mut CheckContext) -> Result<()> {
+    let client = Traffic::join(context.release, &context.topic, &outside(context)?)?;
+    send(client.driver(), &context.topic).map(drop)
+}
+
+/// In controller mode, consumer offsets are replicated to every broker while a consumer runs.
+pub(super) fn offsets_are_replicated(context: &mut CheckContext) -> Result<()> {
+    if context.release.pods("controller").is_empty() {
+        return Ok(());
+    }
+    let (client, _) = context.inside.as_mut().context("no client inside")?;
+    client.await_consumed(MESSAGES)?;
+    client.commit_idle_offset(GROUP)
+}
+
+/// Returns an external client that is configured as `rmq` instructs: node `i` exposes name server `i` and broker `i`.
+fn outside(context: &CheckContext) -> Result<ClientKind> {
+    let (mut name_servers, mut hosts) = (Vec::new(), String::new());
+    for ((_, address), number) in NODES.iter().zip(0..context.release.pods("namesrv").len()) {
+        let port = context.node_port(&format!("{}-namesrv-{number}", Release::NAME))?;
+        name_servers.push(format!("{address}:{port}"));
+    }
+    for ((_, address), pod) in NODES.iter().zip(context.brokers()) {
+        writeln!(hosts, "{address} {}", pod.name)?;
+    }
+    Ok(ClientKind::Outside { name_servers: name_servers.join(";"), hosts })
+}
+
+/// Sends until one message is acknowledged, and then a batch that must not fail. Returns the journal.
+fn send(driver: &Driver, topic: &str) -> Result<PathBuf> {
+    let begin = Instant::now();
+    loop {
+        let sent = driver.send(topic, 1, Duration::ZERO, COMMAND_TIMEOUT)?;
+        if sent.acknowledged == 1 {
+            break;
+        }
+        if begin.elapsed() > FIRST_MESSAGE_TIMEOUT {
+            bail!("nothing was acknowledged within {FIRST_MESSAGE_TIMEOUT:?}; the last try: {}", sent.summary());
+        }
+    }
+    let sent =
+        driver.send(topic, MESSAGES, Duration::from_millis(5), COMMAND_TIMEOUT).context("after the first message")?;
+    ensure!(sent.acknowledged == u64::from(MESSAGES), "{}", sent.summary());
+    Ok(sent.file)
+}

@@ -1,0 +1,106 @@
+//! Checks the broker group: its master, its registration, its settings and its replication.
+
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+
+use super::CheckContext;
+use crate::rocketmq::cluster::{Cluster, Group};
+use crate::rocketmq::remoting::{Code, Request};
+use crate::scenario::controllers::broker_ids;
+use crate::scenario::harness::GROUP;
+use crate::scenario::{faults, traffic};
+
+/// An election takes 6 to 10 s.
+const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// A broker registers with all name servers at once.
+const REGISTRATION_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// A broker registers immediately after it starts.
+const REJOIN_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// A replica syncs topics every 10 s.
+const SYNC_TIMEOUT: Duration = Duration::from_secs(25);
+
+/// The settings of tests/e2e/values/small.yaml. They differ from RocketMQ's defaults, so an ignored key is detected.
+const SETTINGS: [(&str, &str); 3] =
+    [("mappedFileSizeCommitLog", "16777216"), ("maxHashSlotNum", "10000"), ("maxIndexNum", "20000")];
+
+/// At least one name server reports all brokers and a master.
+pub(super) fn one_leader(context: &mut CheckContext) -> Result<()> {
+    let members = context.members;
+    context.release.cluster(|cluster| {
+        cluster.wait(&format!("{GROUP} has {members} members and a leader"), ELECTION_TIMEOUT, |views| {
+            let groups = views.iter().map(|view| view.group(GROUP));
+            let is_complete = |group: &Group| group.members.len() == members && group.leader().is_some();
+            groups.into_iter().any(|group| is_complete(&group)).then_some(())
+        })
+    })
+}
+
+/// All name servers report the same brokers.
+pub(super) fn name_servers_agree(context: &mut CheckContext) -> Result<()> {
+    let all =
+        context.release.cluster(|cluster| cluster.wait_for_members(GROUP, context.members, REGISTRATION_TIMEOUT))?;
+    ensure!(all.members.len() == context.members, "{all}");
+    Ok(())
+}
+
+/// The group has a master after one Pod was stopped.
+pub(super) fn has_leader(context: &mut CheckContext) -> Result<()> {
+    faults::leader(context.release, GROUP).map(drop)
+}
+
+/// The brokers keep their IDs after all controllers and one broker were replaced.
+///
+/// A broker that has lost its identity file rejoins with a new ID.
+pub(super) fn same_broker_ids(context: &mut CheckContext) -> Result<()> {
+    if context.broker_ids_before.is_empty() {
+        return Ok(());
+    }
+    context.release.cluster(|cluster| cluster.wait_for_members(GROUP, context.members, REJOIN_TIMEOUT))?;
+    let actual = broker_ids(context.release)?;
+    ensure!(
+        actual == context.broker_ids_before,
+        "the controllers know {actual:?}, and knew {:?}",
+        context.broker_ids_before
+    );
+    Ok(())
+}
+
+/// Each running broker has the settings from the values.
+pub(super) fn settings_apply(context: &mut CheckContext) -> Result<()> {
+    context.release.cluster(|cluster| {
+        let server = cluster.name_servers().first().copied();
+        let Some(server) = server else { return Ok(()) };
+        for address in Cluster::view(server)?.group(GROUP).members.values() {
+            let response = cluster.request(address, &Request::new(Code::BrokerConfig))?;
+            let text = response.text()?;
+            for (key, want) in SETTINGS {
+                let actual = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
+                ensure!(actual == Some(want), "{address} has {key}={}, expected {want}", actual.unwrap_or("nothing"));
+            }
+        }
+        Ok(())
+    })
+}
+
+/// A new topic is replicated to every broker.
+pub(super) fn topic_synced(context: &mut CheckContext) -> Result<()> {
+    context.topic = traffic::create_topic(context.release, GROUP, SYNC_TIMEOUT)?;
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_settings_are_those_of_the_values() {
+        let values = include_str!("../../../values/small.yaml");
+        for (key, value) in SETTINGS {
+            assert!(values.contains(&format!("    {key}: {value}\n")), "{key}");
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! The sequence of checks that runs on the unmutated cluster and on each mutant.
+//!
+//! Each check has one assertion. The first failure ends the sequence, because later checks depend on earlier ones.
+//! Checks that a mutant must fail have short timeouts, which the control cluster still meets easily. The other checks
+//! have generous timeouts for busy machines.
+
+mod clients;
+mod group;
+mod names;
+mod start;
+mod stop;
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Instant;
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+use super::services;
+use super::traffic::Traffic;
+use crate::kubelet::pods::PodHandle;
+use crate::manifest;
+use crate::progress::log_progress;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+
+/// The cluster under test, and the state that checks pass to later ones.
+struct CheckContext<'a> {
+    release: &'a Release,
+    measured: &'a mut Measurements,
+    /// The number of brokers in the only group.
+    members: usize,
+    topic: String,
+    /// The in-cluster client, and the journal of the messages to verify at the end.
+    inside: Option<(Traffic<'a>, PathBuf)>,
+    /// The broker IDs and addresses from before any Pod was stopped. Empty without controllers.
+    broker_ids_before: BTreeMap<u64, String>,
+    /// The Pod that was stopped.
+    stopped: Option<Arc<PodHandle>>,
+}
+
+/// A check with the assertion to which its failure is attributed.
+type Check = (Assertion, fn(&mut CheckContext) -> Result<()>);
+
+/// All checks, in order.
+const CHECKS: &[Check] = &[
+    (Assertion::Started, start::all_started),
+    (Assertion::Services, |context| services::check_pod_services(context.release)),
+    (Assertion::DnsName, names::all_resolve),
+    (Assertion::User, start::user_writes),
+    (Assertion::Boot, start::ports_open),
+    (Assertion::OneLeader, group::one_leader),
+    (Assertion::NameServers, group::name_servers_agree),
+    (Assertion::Ready, start::all_ready),
+    (Assertion::ConfigKeys, group::settings_apply),
+    (Assertion::TopicSynced, group::topic_synced),
+    (Assertion::InsideSends, clients::inside_sends),
+    (Assertion::OutsideSends, clients::outside_sends),
+    (Assertion::PositionsKept, clients::offsets_are_replicated),
+    (Assertion::Ready, stop::controllers_replaced),
+    (Assertion::CleanStop, stop::clean_stop),
+    (Assertion::DnsName, names::successor_resolves),
+    (Assertion::OneLeader, group::has_leader),
+    (Assertion::Persistence, group::same_broker_ids),
+    (Assertion::Persistence, stop::messages_persist),
+];
+
+/// Runs all checks, and stops at the first failure.
+pub fn run(release: &Release, measured: &mut Measurements) -> Result<()> {
+    let set = manifest::find(&release.objects, "StatefulSet", &format!("{}-broker", Release::NAME))?;
+    let members = set["spec"]["replicas"].as_u64().context("a StatefulSet without replicas")?;
+    let mut context = CheckContext {
+        release,
+        measured,
+        members: usize::try_from(members)?,
+        topic: String::new(),
+        inside: None,
+        broker_ids_before: BTreeMap::new(),
+        stopped: None,
+    };
+    for (assertion, check) in CHECKS {
+        let begin = Instant::now();
+        // A limitation of the simulated kubelet must not be attributed to the cluster.
+        Assertion::Kubelet.attribute(release.testbed.check())?;
+        assertion.attribute(check(&mut context))?;
+        log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
+    }
+    Ok(())
+}
+
+impl CheckContext<'_> {
+    fn brokers(&self) -> Vec<Arc<PodHandle>> {
+        self.release.pods("broker")
+    }
+
+    /// Returns the value of a key in a broker's applied config file.
+    fn setting(&self, pod: &str, key: &str) -> Result<&str> {
+        let file = format!("{pod}.conf");
+        let text = self.release.objects.iter().find_map(|object| object["data"][&file].as_str());
+        let text = text.with_context(|| format!("no file for {pod}"))?;
+        let value = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
+        value.with_context(|| format!("no {key} for {pod}"))
+    }
+
+    /// Returns the first node port of an applied Service.
+    fn node_port(&self, service: &str) -> Result<u64> {
+        let service = manifest::find(&self.release.objects, "Service", service)?;
+        let port = service["spec"]["ports"].as_array().into_iter().flatten().find_map(|port| port["nodePort"].as_u64());
+        port.with_context(|| format!("{} has no node port", service["metadata"]["name"]))
+    }
+
+    /// Returns the live objects of a kind in the release's namespace.
+    fn live(&self, api_version: &str, kind: &str) -> Result<Vec<Value>> {
+        self.release.testbed.client().list(api_version, kind, Some(&self.release.namespace))
+    }
+}

@@ -1,0 +1,123 @@
+//! Checks that each host name in the brokers' config resolves to its Pod, even before the Pod is ready.
+//!
+//! Brokers need each other's names to elect a master. CoreDNS caches positive and negative responses for seconds, so
+//! the time of publication is checked in the `EndpointSlices` instead.
+
+use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+
+use super::CheckContext;
+use crate::kubelet::pods::PodHandle;
+use crate::network::dns;
+use crate::process::wait_for;
+
+/// CoreDNS caches responses for 5 s.
+const RESOLVE_TIMEOUT: Duration = Duration::from_secs(20);
+
+const PUBLISH_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The key that lists the Raft peers, as `id-host:port;id-host:port`.
+const PEERS: &str = "dLegerPeers";
+
+/// The broker config keys that contain Pod host names.
+const KEYS: [&str; 4] = [PEERS, "namesrvAddr", "controllerAddr", "brokerIP2"];
+
+/// Every host name in the brokers' config files resolves.
+pub(super) fn all_resolve(context: &mut CheckContext) -> Result<()> {
+    for pod in context.brokers() {
+        published_before_ready(context, &pod)?;
+    }
+    for (name, pod) in names(context)? {
+        resolves(context, &name, &pod)?;
+    }
+    Ok(())
+}
+
+/// The stopped Pod's host names resolve to its replacement.
+pub(super) fn successor_resolves(context: &mut CheckContext) -> Result<()> {
+    let stopped = context.stopped.as_ref().context("no Pod was stopped")?;
+    let pod = super::super::faults::await_replacement(context.release, stopped)?;
+    published_before_ready(context, &pod)?;
+    for (name, _) in names(context)?.iter().filter(|(_, target)| target.uid == pod.uid) {
+        resolves(context, name, &pod)?;
+    }
+    Ok(())
+}
+
+/// Waits until a Pod is published in an `EndpointSlice`. Fails if that happens only after the Pod is ready.
+///
+/// If the Pod is already ready at the first check, the order is unknown and is not checked.
+fn published_before_ready(context: &CheckContext, pod: &PodHandle) -> Result<()> {
+    let was_ready = pod.snapshot().is_ready;
+    wait_for(&format!("published name of {}", pod.name), PUBLISH_TIMEOUT, || {
+        let is_published = is_published(context, pod)?;
+        // Read readiness second: without `publishNotReadyAddresses`, a Pod becomes ready before it is published.
+        let in_time = was_ready || !pod.snapshot().is_ready;
+        ensure!(in_time, "{} is ready, and nobody could resolve its name before", pod.name);
+        Ok(is_published.then_some(()))
+    })
+}
+
+fn is_published(context: &CheckContext, pod: &PodHandle) -> Result<bool> {
+    let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?.to_string();
+    for slice in context.live("discovery.k8s.io/v1", "EndpointSlice")? {
+        let service = slice["metadata"]["labels"]["kubernetes.io/service-name"].as_str().unwrap_or_default();
+        let endpoints = slice["endpoints"].as_array().into_iter().flatten();
+        let mut ready = endpoints.filter(|endpoint| endpoint["conditions"]["ready"] == true);
+        if service.ends_with("-headless") && ready.any(|endpoint| endpoint["addresses"][0] == address) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
+    let mut last = String::new();
+    let service = service_address(context, pod)?;
+    let found = wait_for("such answer", RESOLVE_TIMEOUT, || {
+        let address = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
+        // On a busy machine, a single query may time out.
+        let response = dns::query(&qualify(context, name), "A");
+        last = format!("{response:?}");
+        let is_match = |found: &[String]| found.len() == 1 && (found.first() == address.as_ref() || found == service);
+        Ok(response.is_ok_and(|found| is_match(&found)).then_some(()))
+    });
+    found.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
+}
+
+/// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.
+fn service_address(context: &CheckContext, pod: &PodHandle) -> Result<Vec<String>> {
+    let services = context.live("v1", "Service")?;
+    let matching = services.iter().filter(|service| service["metadata"]["name"] == pod.name);
+    Ok(matching.filter_map(|service| service["spec"]["clusterIP"].as_str()).map(str::to_owned).collect())
+}
+
+/// Qualifies a short name as a Pod's DNS search list does.
+fn qualify(context: &CheckContext, name: &str) -> String {
+    if name.ends_with(dns::DOMAIN) {
+        return name.to_owned();
+    }
+    format!("{name}.{}.svc.{}", context.release.namespace, dns::DOMAIN)
+}
+
+/// Returns the host names in all brokers' config files, with the Pods to which they must resolve.
+fn names(context: &CheckContext) -> Result<BTreeMap<String, Arc<PodHandle>>> {
+    let mut names = BTreeMap::new();
+    for pod in context.brokers() {
+        for key in KEYS {
+            let list = context.setting(&pod.name, key).unwrap_or_default();
+            for address in list.split(';').filter(|address| !address.is_empty()) {
+                let address =
+                    if key == PEERS { address.split_once('-').map_or(address, |(_, rest)| rest) } else { address };
+                let name = address.split(':').next().unwrap_or_default();
+                let target = name.split('.').next().unwrap_or_default();
+                names.insert(name.to_owned(), context.release.pod(target)?);
+            }
+        }
+    }
+    Ok(names)
+}

@@ -1,0 +1,87 @@
+//! Checks startup: Pods are scheduled, can write to their store, open their ports and become ready.
+
+use std::net::{SocketAddr, TcpStream};
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+
+use super::CheckContext;
+use crate::kubelet::pods::PodHandle;
+use crate::process::{output, wait_for};
+use crate::release::NAME_SERVER_PORT;
+use crate::report::assertion::Assertion;
+
+/// Scheduling and provisioning normally take a second.
+const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// A container that exits at startup is restarted with an increasing back-off.
+const EXEC_TIMEOUT: Duration = Duration::from_secs(25);
+
+/// A JVM opens its port after 3 s on an idle machine, and much later on a busy one. No mutant waits for this timeout.
+const PORT_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// The time from the registration of all brokers until they are in sync.
+const READY_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The path of the broker's store.
+const STORE: &str = "/home/rocketmq/store";
+
+/// All broker Pods exist at the same time, each with a node and an address.
+pub(super) fn all_started(context: &mut CheckContext) -> Result<()> {
+    wait_for(&format!("address for each of {} brokers", context.members), SCHEDULING_TIMEOUT, || {
+        let brokers = context.brokers();
+        let placed = brokers.iter().filter(|pod| pod.snapshot().address.is_some()).count();
+        Ok((placed >= context.members).then_some(()))
+    })
+}
+
+/// Each broker's user can write to the store.
+pub(super) fn user_writes(context: &mut CheckContext) -> Result<()> {
+    for pod in context.brokers() {
+        let what = format!("answer from the container of {}", pod.name);
+        let can_write = wait_for(&what, EXEC_TIMEOUT, || Ok(can_write(&pod)))?;
+        Assertion::User.check(can_write, || format!("the user of {} cannot write to {STORE}", pod.name))?;
+    }
+    Ok(())
+}
+
+/// Returns `None` while the container is not running.
+fn can_write(pod: &PodHandle) -> Option<bool> {
+    // The directory does not exist until the container's root file system is built.
+    let script = format!("test -d {STORE} && if test -w {STORE}; then echo yes; else echo no; fi");
+    let mut command = pod.snapshot().exec_handle?.exec(&["sh".to_owned(), "-c".to_owned(), script])?;
+    match output(&mut command).ok()?.as_slice() {
+        b"yes\n" => Some(true),
+        b"no\n" => Some(false),
+        _ => None,
+    }
+}
+
+/// Each name server and broker accepts TCP connections.
+pub(super) fn ports_open(context: &mut CheckContext) -> Result<()> {
+    let mut all = Vec::new();
+    for pod in context.release.pods("namesrv") {
+        all.push((NAME_SERVER_PORT, pod));
+    }
+    for pod in context.brokers() {
+        all.push((context.setting(&pod.name, "listenPort")?.parse()?, pod));
+    }
+    for (port, pod) in all {
+        let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?;
+        let address = SocketAddr::new(address.into(), port);
+        let what = format!("open port {port} of {}", pod.name);
+        wait_for(&what, PORT_TIMEOUT.saturating_sub(context.release.applied.elapsed()), || {
+            Ok(TcpStream::connect_timeout(&address, Duration::from_secs(1)).ok())
+        })?;
+    }
+    Ok(())
+}
+
+/// All server Pods become ready.
+pub(super) fn all_ready(context: &mut CheckContext) -> Result<()> {
+    wait_for("ready Pods", READY_TIMEOUT, || {
+        let mut pods = context.brokers();
+        pods.extend(["namesrv", "controller"].iter().flat_map(|component| context.release.pods(component)));
+        Ok(pods.iter().all(|pod| pod.snapshot().is_ready).then_some(()))
+    })
+}

@@ -1,0 +1,58 @@
+//! Checks that a deleted broker Pod shuts down cleanly, and that its messages are still readable.
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+
+use super::CheckContext;
+use crate::process::wait_for;
+use crate::rocketmq::audit::audit;
+use crate::scenario::controllers::broker_ids;
+use crate::scenario::faults;
+use crate::scenario::harness::GROUP;
+
+/// The grace period of the deletion. A broker needs 5 s, or up to 16 s on RocketMQ 5. A mutant that ignores SIGTERM
+/// would otherwise take 120 s.
+const GRACE_SECONDS: u32 = 25;
+
+const REPLACE_TIMEOUT: Duration = Duration::from_mins(1);
+
+/// A re-elected master first rebuilds its consume queues from the commit log.
+const AUDIT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Replaces all controller Pods, as a node upgrade eventually does. Their broker metadata must survive.
+pub(super) fn controllers_replaced(context: &mut CheckContext) -> Result<()> {
+    let controllers = context.release.pods("controller");
+    if !controllers.is_empty() {
+        context.broker_ids_before = broker_ids(context.release)?;
+    }
+    for pod in &controllers {
+        context.release.testbed.client().delete(&pod.object(), &json!({}))?;
+    }
+    for pod in &controllers {
+        let successor = faults::await_replacement(context.release, pod)?;
+        wait_for("ready successor", REPLACE_TIMEOUT, || Ok(successor.snapshot().is_ready.then_some(())))?;
+    }
+    Ok(())
+}
+
+/// The broker exits on SIGTERM and closes its store.
+///
+/// A replica is stopped if there is one, which saves the time of an election.
+pub(super) fn clean_stop(context: &mut CheckContext) -> Result<()> {
+    let (_, leader) = faults::leader(context.release, GROUP)?;
+    let follower = context.brokers().into_iter().rfind(|pod| pod.uid != leader.uid);
+    let pod = follower.unwrap_or(leader);
+    context.stopped = Some(pod.clone());
+    faults::stop(context.release, &pod, &json!({"gracePeriodSeconds": GRACE_SECONDS}), context.measured)
+}
+
+/// All previously acknowledged messages can be read.
+pub(super) fn messages_persist(context: &mut CheckContext) -> Result<()> {
+    let (client, journal) = context.inside.as_ref().context("no client has sent")?;
+    let audit = audit(client.driver(), &context.topic, std::slice::from_ref(journal), AUDIT_TIMEOUT)?;
+    ensure!(audit.reconciliation.acknowledged > 0, "the journal is empty");
+    ensure!(audit.reconciliation.lost.is_empty(), "{}", audit.reconciliation.describe_lost());
+    Ok(())
+}

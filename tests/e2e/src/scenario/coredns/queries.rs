@@ -1,0 +1,124 @@
+//! DNS queries, and checks of their responses.
+
+use std::collections::BTreeSet;
+use std::net::Ipv4Addr;
+
+use anyhow::{Context, Result, ensure};
+
+use super::BrokerName;
+use super::server::Server;
+
+/// Queries that are unrelated to the brokers' names.
+const UNRELATED_QUERIES: [(&str, &str); 10] = [
+    ("kubernetes.default.svc.cluster.local", "A"),
+    ("kubernetes.default.svc.cluster.local", "AAAA"),
+    ("nothing.default.svc.cluster.local", "A"),
+    ("1.0.96.10.in-addr.arpa", "PTR"),
+    ("www.upstream.example", "A"),
+    ("www.upstream.example", "AAAA"),
+    ("nothing.upstream.example", "A"),
+    ("nothing", "A"),
+    ("registry.private.example", "A"),
+    ("node1", "A"),
+];
+
+/// A DNS response.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    /// `NOERROR`, `NXDOMAIN`, `SERVFAIL` and others.
+    pub status: String,
+    /// Owner, type and data of each record.
+    pub records: BTreeSet<String>,
+}
+
+impl Answer {
+    /// Parses the output of `dig +comments +answer`.
+    pub fn read(printed: &str) -> Result<Self> {
+        let status = printed.lines().find_map(|line| line.split_once("status: ")?.1.split_once(','));
+        let (status, _) = status.with_context(|| format!("no answer:\n{printed}"))?;
+        let lines = printed.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
+        // Omit the TTL, which counts down for a cached record.
+        let record = |line: &str| {
+            let fields: Vec<&str> = line.split_whitespace().collect();
+            let rest = fields.get(3..).unwrap_or_default().join(" ");
+            format!("{} {rest}", fields.first().unwrap_or(&""))
+        };
+        Ok(Self { status: status.to_owned(), records: lines.map(record).collect() })
+    }
+}
+
+/// Returns the responses to the unrelated queries.
+pub fn unrelated_answers(server: &Server) -> Result<Vec<Answer>> {
+    UNRELATED_QUERIES.iter().map(|(name, kind)| server.query(name, kind)).collect()
+}
+
+/// Fails if a response to an unrelated query has changed.
+pub fn ensure_same_answers(before: &[Answer], after: &[Answer]) -> Result<()> {
+    for (((name, kind), before), after) in UNRELATED_QUERIES.iter().zip(before).zip(after) {
+        ensure!(before == after, "{name} {kind}: {before:?} before, {after:?} after");
+    }
+    Ok(())
+}
+
+/// Fails unless the responses to the unrelated queries are those of a working cluster DNS.
+pub fn ensure_healthy(unrelated_answers: &[Answer]) -> Result<()> {
+    let by = |name: &str| {
+        UNRELATED_QUERIES.iter().position(|(asked, _)| *asked == name).and_then(|at| unrelated_answers.get(at))
+    };
+    for (name, status, record) in [
+        ("kubernetes.default.svc.cluster.local", "NOERROR", " A 10.96.0.1"),
+        ("1.0.96.10.in-addr.arpa", "NOERROR", " PTR kubernetes.default.svc.cluster.local."),
+        ("www.upstream.example", "NOERROR", " A 203.0.113.7"),
+        ("nothing.upstream.example", "NXDOMAIN", ""),
+        ("nothing", "NXDOMAIN", ""),
+    ] {
+        let response = by(name).context("not asked")?;
+        let has_record = record.is_empty() || response.records.iter().any(|candidate| candidate.ends_with(record));
+        ensure!(response.status == status && has_record, "{name}: {response:?}");
+    }
+    Ok(())
+}
+
+/// What the brokers' names resolve to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Resolution {
+    /// Node addresses.
+    Nodes,
+    /// Cluster IPs.
+    Services,
+    /// NXDOMAIN.
+    NxDomain,
+}
+
+/// Fails unless each name resolves to exactly the expected address.
+pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: Resolution) -> Result<()> {
+    for broker in names {
+        let want = match resolution {
+            Resolution::Nodes => Some(broker.node),
+            Resolution::Services => Some(broker.service),
+            Resolution::NxDomain => None,
+        };
+        let name = &broker.name;
+        let records = want.iter().map(|address| format!("{name}. A {address}")).collect();
+        let status = if want.is_some() { "NOERROR" } else { "NXDOMAIN" }.to_owned();
+        let (actual, want) = (server.query(name, "A")?, Answer { status: status.clone(), records });
+        ensure!(actual == want, "{name} A: {actual:?}, not {want:?}");
+        let (actual, want) = (server.query(name, "AAAA")?, Answer { status, records: BTreeSet::new() });
+        ensure!(actual == want, "{name} AAAA: {actual:?}, not {want:?}");
+    }
+    Ok(())
+}
+
+/// Fails unless the reverse lookup of a node address returns the broker's name exactly when `expected` is true.
+pub fn reverse_lookup(server: &Server, broker: &BrokerName, expected: bool) -> Result<()> {
+    let reverse = reverse(broker.node);
+    let response = server.query(&reverse, "PTR")?;
+    let is_ours = response.records.iter().any(|record| record.ends_with(&format!(" PTR {}.", broker.name)));
+    ensure!(is_ours == expected, "{reverse}: {response:?}");
+    Ok(())
+}
+
+fn reverse(address: Ipv4Addr) -> String {
+    let [a, b, c, d] = address.octets();
+    format!("{d}.{c}.{b}.{a}.in-addr.arpa")
+}

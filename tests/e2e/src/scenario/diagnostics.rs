@@ -1,0 +1,85 @@
+//! Diagnostics for a failed scenario: a short summary on stderr, and a copy of all logs.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::Result;
+
+use crate::progress::log_progress;
+use crate::testbed::{NODES, SPARE, Testbed};
+
+/// A client whose log is older than this is not part of the failure.
+const MAX_LOG_AGE: Duration = Duration::from_mins(1);
+
+/// The number of lines to print from a client's log.
+const MAX_LINES: usize = 12;
+
+/// The number of characters to print from each line.
+const MAX_WIDTH: usize = 300;
+
+/// Prints the readiness of each Pod, and the clients' latest warnings.
+pub fn print_summary(testbed: &Testbed) {
+    for (node, _) in NODES.into_iter().chain([SPARE]) {
+        let node_state = if testbed.kubelet.is_unreachable(node) { ", which is lost" } else { "" };
+        for pod in testbed.kubelet.pods_on(node) {
+            let ready = if pod.snapshot().is_ready { "ready" } else { "not ready" };
+            let condition = if pod.is_marked_unready() { "not ready" } else { "ready" };
+            log_progress(&format!("{} on {node}{node_state}: {ready}, {condition} for the API server", pod.name));
+        }
+    }
+    for client in clients(testbed) {
+        let log = client.join("client.log");
+        let is_recent = fs::metadata(&log)
+            .and_then(|log| log.modified())
+            .is_ok_and(|time| time.elapsed().is_ok_and(|age| age < MAX_LOG_AGE));
+        if is_recent {
+            log_progress(&format!("what {} complains of last:", log.display()));
+            for line in last_warnings(&fs::read(&log).unwrap_or_default()) {
+                log_progress(&line);
+            }
+        }
+    }
+}
+
+/// Returns the last warnings and errors of a log, oldest first.
+fn last_warnings(log: &[u8]) -> Vec<String> {
+    let text = String::from_utf8_lossy(log);
+    let all = text.lines().rev().filter(|line| line.contains(" WARN ") || line.contains(" ERROR "));
+    let mut last: Vec<_> = all.take(MAX_LINES).map(|line| line.chars().take(MAX_WIDTH).collect()).collect();
+    last.reverse();
+    last
+}
+
+/// Copies the container logs, the client logs and the message journals to `target`.
+pub fn save_logs(testbed: &Testbed, target: &Path) {
+    let containers = copy_files(&testbed.kubelet.logs(), target, "");
+    let all = containers.and_then(|()| {
+        clients(testbed).iter().try_for_each(|client| {
+            let name = client.file_name().unwrap_or_default().to_string_lossy();
+            copy_files(client, target, &format!("{name}_"))
+        })
+    });
+    match all {
+        Ok(()) => log_progress(&format!("logs: {}", target.display())),
+        Err(error) => log_progress(&format!("no logs were kept: {error:#}")),
+    }
+}
+
+/// Returns the directories of the clients that have run.
+fn clients(testbed: &Testbed) -> Vec<PathBuf> {
+    let dirs = fs::read_dir(testbed.scratch.path("clients")).into_iter().flatten().flatten();
+    dirs.map(|dir| dir.path()).filter(|dir| dir.join("stderr.log").is_file()).collect()
+}
+
+/// Copies the files of a directory, and prefixes their names.
+fn copy_files(from: &Path, to: &Path, prefix: &str) -> Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        if entry.path().is_file() {
+            fs::copy(entry.path(), to.join(format!("{prefix}{}", entry.file_name().to_string_lossy())))?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,145 @@
+//! Runs the commands of the README and the guides verbatim.
+
+use std::sync::Arc;
+
+use anyhow::{Context, Result, ensure};
+
+use super::harness::Harness;
+use super::shell::{Shell, link};
+use super::{Extent, ROCKETMQ_5, Scenario};
+use crate::manifest;
+use crate::node::Nodes;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::testbed::Testbed;
+use crate::tools::Tool;
+
+/// Part of the default run, because users try the README first.
+pub const README: Scenario = Scenario {
+    name: "readme",
+    about: "real nodes: the commands of the README and the GitOps guide send a message on one node and start a cluster \
+            on three",
+    extent: Extent::Always,
+    tools: &[ROCKETMQ_5, Tool::Helm, Tool::RealNodes],
+    run: |harness, measured| {
+        run_pages(harness, measured, "readme", &["README.md"])?;
+        run_pages(harness, measured, "gitops", &["docs/guides/gitops.md"])
+    },
+};
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "pages",
+    about: "the commands of the guides install a cluster, send a message, drain a node and remove the cluster",
+    extent: Extent::All,
+    tools: &[ROCKETMQ_5, Tool::Helm],
+    run: |harness, measured| {
+        GUIDES
+            .iter()
+            .enumerate()
+            .try_for_each(|(number, pages)| run_pages(harness, measured, &format!("pages-{number}"), pages))
+    },
+};
+
+/// The guides in order. The guides in one inner list share a cluster.
+const GUIDES: &[&[&str]] = &[
+    &["docs/guides/bare-metal.md", "docs/guides/cannot-connect.md", "docs/guides/production.md"],
+    &["docs/guides/air-gapped.md"],
+];
+
+/// Marks a block of commands to run.
+const RUN_MARKER: &str = "<!-- runs -->";
+/// Marks a block that another block repeats. It runs as a server-side dry run.
+const DRY_RUN_MARKER: &str = "<!-- runs: dry -->";
+/// Marks the expected log of the smoke test.
+const LOG_MARKER: &str = "<!-- prints: smoke-test -->";
+/// The namespace of commands that specify none.
+const NAMESPACE: &str = "default";
+
+/// Creates the parts of Argo CD that the guide patches: its repo server, without Pods, with the volumes that plugins
+/// mount.
+const ARGO_CD: &str = "kubectl create namespace argocd && kubectl -n argocd create -f - <<END
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: argocd-repo-server}
+spec:
+  replicas: 0
+  selector: {matchLabels: {app: argocd-repo-server}}
+  template:
+    metadata: {labels: {app: argocd-repo-server}}
+    spec:
+      containers: [{name: argocd-repo-server, image: argocd}]
+      volumes: [{name: var-files, emptyDir: {}}, {name: plugins, emptyDir: {}}]
+END";
+
+/// Runs the commands of these pages in order, in a new shell.
+fn run_pages(harness: &mut Harness, measured: &mut Measurements, name: &str, pages: &[&str]) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let project = &harness.testbed.tools.project;
+    let shell = Shell::new(&harness.testbed, name, &[("helm", &harness.testbed.tools.helm()?.four)])?;
+    for dir in ["charts", "examples", "packaging"] {
+        link(&project.join(dir), &shell.dir.join(dir))?;
+    }
+    // The step `install` tests the WebAssembly plugin at this path. Here, the plugin that calls the native `rmq`
+    // replaces it.
+    let plugins = shell.dir.join(".local/share/rmq/helm4");
+    std::fs::create_dir_all(&plugins)?;
+    link(&project.join("packaging/helm-4"), &plugins.join("rmq-post-renderer"))?;
+    shell.run("git init", 0)?;
+    for page in pages {
+        let text = std::fs::read_to_string(project.join(page)).with_context(|| format!("cannot read {page}"))?;
+        let dry_runs = blocks(&text, DRY_RUN_MARKER).concat().into_iter().map(|command| command + " --dry-run=server");
+        let commands: Vec<String> = dry_runs.chain(blocks(&text, RUN_MARKER).concat()).collect();
+        ensure!(!commands.is_empty(), "{page} has no block behind {RUN_MARKER}");
+        for command in &commands {
+            let result = run_command(&harness.testbed, &shell, command).with_context(|| format!("{page}: {command}"));
+            Assertion::Commands.attribute(result)?;
+        }
+        measured.notes.push(format!("{page}: {} commands", commands.len()));
+    }
+    // The next list of pages expects an empty cluster.
+    shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", 0).map(drop)
+}
+
+/// Runs one command, with the manual steps that its page describes.
+fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<()> {
+    let values = shell.dir.join("values.yaml");
+    if command.contains("kubectl apply") && values.is_file() {
+        let values = values.display().to_string();
+        let objects = manifest::render(&testbed.tools, Release::NAME, NAMESPACE, &["-f", &values])?;
+        Release::from_objects(testbed, NAMESPACE, objects).create_volume_directories()?;
+    }
+    if command.starts_with("kubectl -n argocd create") {
+        shell.run(ARGO_CD, 0)?;
+    }
+    if !command.starts_with("kubectl logs") {
+        return shell.run(command, 0).map(drop);
+    }
+    // The simulated kubelet does not serve logs.
+    let log = match testbed.nodes() {
+        Nodes::Real => shell.run(command, 0)?,
+        Nodes::Simulated => Release::from_objects(testbed, NAMESPACE, Vec::new()).pod_logs("rocketmq-smoke-test"),
+    };
+    log_matches_readme(testbed, &log)
+}
+
+/// Checks that the smoke test's log matches the README, except for generated names.
+fn log_matches_readme(testbed: &Testbed, log: &str) -> Result<()> {
+    let readme = std::fs::read_to_string(testbed.tools.project.join("README.md"))?;
+    let shown = blocks(&readme, LOG_MARKER).concat().join("\n");
+    ensure!(without_names(log) == without_names(&shown), "README shows\n{shown}\nand the log is\n{log}");
+    Ok(())
+}
+
+/// Masks the names that RocketMQ and Kubernetes generate, which are longer than any word.
+fn without_names(log: &str) -> Vec<&str> {
+    log.split_whitespace().map(|word| if word.len() > 20 { "…" } else { word }).collect()
+}
+
+/// Returns the lines of each code block that follows this marker.
+fn blocks(text: &str, marker: &str) -> Vec<Vec<String>> {
+    let after = text.split(marker).skip(1).filter_map(|rest| rest.split("```").nth(1));
+    after
+        .map(|block| block.lines().skip(1).map(|line| line.trim().to_owned()).filter(|line| !line.is_empty()).collect())
+        .collect()
+}

@@ -1,0 +1,179 @@
+//! The context of all scenarios: the testbed and the shared RocketMQ cluster.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result};
+
+use super::{diagnostics, faults, services};
+use crate::control_plane::RolloutBehaviour;
+use crate::options::Inputs;
+use crate::process::wait_for;
+use crate::progress::log_progress;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::{Measurements, Seconds};
+use crate::testbed::Testbed;
+use crate::tools::Tools;
+
+/// The values of the shared cluster. Local volumes keep each broker on the node whose address it advertises (RMQ501).
+pub const THREE_NODES: &[&str] = &["-f", "examples/three-nodes.yaml", "--set", "broker.persistence.type=local"];
+
+/// Additional values for controller mode on RocketMQ 5, which has no exporter.
+pub const WITH_CONTROLLERS: [&str; 2] = ["--set", "mode=controller,version=5.5.0,metrics.exporter=null"];
+
+/// The name of the first broker group.
+pub const GROUP: &str = "rocketmq-broker";
+
+/// The time for a cluster to become writable. One cluster needs 20 s, but several may share two cores.
+const BOOT_TIMEOUT: Duration = Duration::from_mins(4);
+
+/// The RocketMQ cluster that scenarios reuse.
+struct SharedCluster {
+    release: Release,
+    has_controllers: bool,
+}
+
+/// The state that the scenarios of a run share.
+pub struct Harness {
+    pub testbed: Arc<Testbed>,
+    shared: Option<SharedCluster>,
+    /// Whether the current scenario needs the shared cluster in controller mode, on RocketMQ 5.
+    pub uses_controllers: bool,
+    /// The inputs from the command line.
+    pub inputs: Inputs,
+    /// The directory for the logs of failed scenarios.
+    failure_logs: PathBuf,
+}
+
+impl Harness {
+    /// Creates a harness that copies the logs of failed scenarios to `failure_logs`.
+    pub fn new(testbed: Testbed, inputs: Inputs, failure_logs: PathBuf) -> Self {
+        Self { testbed: Arc::new(testbed), shared: None, uses_controllers: false, inputs, failure_logs }
+    }
+
+    /// Returns the shared cluster (examples/three-nodes.yaml) once it is healthy, and installs it if necessary.
+    pub fn shared_cluster(&mut self, measured: &mut Measurements) -> Result<&Release> {
+        let has_controllers = self.uses_controllers;
+        if self.shared.as_ref().is_some_and(|shared| shared.has_controllers != has_controllers) {
+            self.delete_shared_cluster()?;
+        }
+        let is_new = self.shared.is_none();
+        if is_new {
+            let more: &[&str] = if has_controllers { &WITH_CONTROLLERS } else { &[] };
+            let release = Release::install(&self.testbed, "mq", &[THREE_NODES, more].concat());
+            self.shared = Some(SharedCluster { release: Assertion::ApiServer.attribute(release)?, has_controllers });
+        }
+        let release = &self.shared.as_ref().context("no shared cluster")?.release;
+        if is_new {
+            boot(release, measured)?;
+        } else {
+            faults::await_healthy(release, GROUP, 3)?;
+        }
+        Ok(release)
+    }
+
+    /// Replaces the shared cluster with a single-group cluster for one scenario, and waits until it is ready.
+    pub fn install_dedicated(
+        &mut self,
+        namespace: &str,
+        arguments: &[&str],
+        measured: &mut Measurements,
+    ) -> Result<Release> {
+        self.delete_shared_cluster()?;
+        let release = Assertion::ApiServer.attribute(Release::install(&self.testbed, namespace, arguments))?;
+        boot(&release, measured)?;
+        Ok(release)
+    }
+
+    /// Deletes a release with its namespace.
+    pub fn delete_release(&self, release: &Release) -> Result<()> {
+        self.testbed.delete_namespace(&release.namespace)
+    }
+
+    /// Deletes the shared cluster. The next scenario that needs it installs a new one.
+    pub fn delete_shared_cluster(&mut self) -> Result<()> {
+        match self.shared.take() {
+            Some(shared) => self.testbed.delete_namespace(&shared.release.namespace),
+            None => Ok(()),
+        }
+    }
+
+    /// Fails if a component of the testbed has failed.
+    pub fn check(&self) -> Result<()> {
+        Assertion::Kubelet.attribute(self.testbed.check())
+    }
+
+    /// Records the kubelet's events and memory measurements for a scenario.
+    pub fn record_kubelet_data(&self, measured: &mut Measurements) {
+        measured.notes.extend(self.testbed.kubelet.take_notes());
+        for termination in
+            self.testbed.kubelet.take_history().into_iter().filter(|termination| termination.peak_memory > 0)
+        {
+            measured.record_memory(&termination.pod, termination.peak_memory / 1024);
+        }
+        for pod in self.shared.iter().flat_map(|shared| self.testbed.kubelet.pods(&shared.release.namespace)) {
+            if pod.peak_memory() > 0 {
+                measured.record_memory(&pod.name, pod.peak_memory() / 1024);
+            }
+        }
+    }
+
+    /// Saves the logs of a failed scenario, restores the nodes and deletes all test namespaces.
+    pub fn clean_up_after_failure(&mut self, scenario: &str) {
+        diagnostics::print_summary(&self.testbed);
+        diagnostics::save_logs(&self.testbed, &self.failure_logs.join(scenario));
+        self.shared = None;
+        let Tools { kubernetes, .. } = &self.testbed.tools;
+        let restored = self
+            .testbed
+            .restore_nodes()
+            .and_then(|()| self.testbed.control_plane.set_rollout_behaviour(kubernetes, RolloutBehaviour::Current));
+        let cleared = restored.and_then(|()| self.testbed.delete_namespaces());
+        if let Err(error) = cleared {
+            log_progress(&format!("what the scenario has left cannot be cleared away: {error:#}"));
+        }
+    }
+}
+
+/// Waits until a cluster with one group of three brokers is ready, and records the startup time.
+pub fn boot(release: &Release, measured: &mut Measurements) -> Result<()> {
+    await_groups(release, &[GROUP], 3, measured)
+}
+
+/// Waits until each group has `members` brokers including a master, and all Pods are ready.
+pub fn await_groups(release: &Release, groups: &[&str], members: usize, measured: &mut Measurements) -> Result<()> {
+    let brokers = groups.len() * members;
+    let running = wait_for("running name servers and brokers", BOOT_TIMEOUT, || {
+        release.testbed.kubelet.check()?;
+        let up = |component: &str| release.pods(component).iter().filter(|pod| pod.snapshot().is_running).count();
+        Ok((up("namesrv") > 0 && up("broker") >= brokers).then_some(()))
+    });
+    Assertion::Boot.attribute(running)?;
+    for group in groups {
+        let outcome = release.cluster(|cluster| cluster.wait_for_members(group, members, remaining(release.applied)));
+        Assertion::OneLeader.attribute(outcome)?;
+    }
+    measured.one_leader = Some(Seconds::from(release.applied.elapsed()));
+    let ready = wait_for("ready Pods", remaining(release.applied), || {
+        release.testbed.kubelet.check()?;
+        let pods: Vec<_> =
+            ["namesrv", "controller", "broker"].iter().flat_map(|component| release.pods(component)).collect();
+        Ok(pods.iter().all(|pod| pod.snapshot().is_ready).then_some(()))
+    });
+    Assertion::Ready.attribute(ready)?;
+    Assertion::Services.attribute(services::check_pod_services(release))?;
+    measured.boot = Some(Seconds::from(release.applied.elapsed()));
+    Ok(())
+}
+
+/// Fails unless the smoke test sends a message and reads it back.
+pub fn smoke_test_passes(release: &Release) -> Result<()> {
+    let (succeeded, log) = release.smoke_test(&[])?;
+    Assertion::SmokeTest.check(succeeded, || log)
+}
+
+fn remaining(since: Instant) -> Duration {
+    BOOT_TIMEOUT.saturating_sub(since.elapsed()).max(Duration::from_secs(5))
+}

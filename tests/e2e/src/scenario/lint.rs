@@ -1,0 +1,71 @@
+//! Checks that the API server rejects exactly the manifests for which `rmq lint` predicts a rejection.
+//!
+//! All nodes are cordoned, so that no Pod starts.
+
+use std::process::Output;
+
+use anyhow::{Result, ensure};
+use casebook::faults::{self, Fault};
+
+use super::harness::Harness;
+use super::{Extent, Scenario};
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, Testbed};
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "linted",
+    about: "the API server rejects exactly the cases of tests/data/lint/kinds.txt for which rmq lint predicts a \
+            rejection",
+    extent: Extent::All,
+    tools: &[],
+    run,
+};
+
+/// The namespaces of the base manifests.
+const NAMESPACES: [&str; 2] = ["shop", "mq"];
+
+/// API groups that this API server does not serve.
+const UNSERVED_GROUPS: [&str; 2] = ["rocketmq.apache.org/", "gateway.networking.k8s.io/"];
+
+/// The finding codes that predict a rejection by the API server.
+const REJECTION_CODES: [&str; 7] = ["RMQ101", "RMQ102", "RMQ120", "RMQ121", "RMQ124", "RMQ503", "RMQ504"];
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
+    NAMESPACES.iter().try_for_each(|name| testbed.create_privileged_namespace(name))?;
+    // Skip the cases that `rmq` leaves to other tools.
+    let mut faults = faults::read(&testbed.tools.project.join("tests/data/lint"))?;
+    faults.retain(|fault| {
+        !UNSERVED_GROUPS.iter().any(|group| fault.text.contains(group)) && !fault.about.ends_with("for others")
+    });
+    let (mut rejected, mut mismatches) = (0, Vec::new());
+    for fault in &faults {
+        let is_predicted = fault.wanted.iter().any(|finding| REJECTION_CODES.iter().any(|code| finding.contains(code)));
+        let response = apply(testbed, fault)?;
+        rejected += usize::from(!response.status.success());
+        if response.status.success() == is_predicted {
+            mismatches.push(format!("{}: {}: {}", fault.base, fault.about, String::from_utf8_lossy(&response.stderr)));
+        }
+    }
+    ensure!(rejected > 0, "nothing was refused");
+    measured.notes.push(format!("{} cases, {rejected} of them refused", faults.len()));
+    Assertion::ApiServer.check(mismatches.is_empty(), || mismatches.join("\n"))?;
+    NAMESPACES.iter().try_for_each(|name| testbed.drain_namespace(name))?;
+    testbed.restore_nodes()
+}
+
+/// Creates the objects of a case. It is a dry run unless there are node ports, which only a real Service allocates.
+fn apply(testbed: &Testbed, fault: &Fault) -> Result<Output> {
+    let file = testbed.scratch.path("linted.yaml");
+    std::fs::write(&file, &fault.text)?;
+    let is_real = fault.text.contains("nodePort");
+    let dry_run = if is_real { "--dry-run=none" } else { "--dry-run=server" };
+    let response = testbed.kubectl().args(["create", "--validate=strict", dry_run, "-f"]).arg(&file).output()?;
+    if is_real {
+        testbed.kubectl().args(["delete", "--ignore-not-found", "-f"]).arg(&file).output()?;
+    }
+    Ok(response)
+}

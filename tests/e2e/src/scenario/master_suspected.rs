@@ -1,0 +1,68 @@
+//! The master is alive, but its replicas have reason to suspect that it has failed.
+
+use std::time::Duration;
+
+use anyhow::Result;
+
+use super::controllers::group_state;
+use super::harness::{GROUP, Harness};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::release::Release;
+use crate::report::measured::Measurements;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "master-doubted",
+    about: "controller mode on 5.5.0: the master is frozen, then partitioned from its replicas, three times each; no \
+            message is lost",
+    extent: Extent::All,
+    tools: &[ROCKETMQ_5],
+    run,
+};
+
+const ROUNDS: usize = 3;
+/// Longer than the replicas' timeout, shorter than the controllers'.
+const FREEZE_TIME: Duration = Duration::from_secs(6);
+const PARTITION_TIME: Duration = Duration::from_secs(12);
+
+/// Enough producers to always have a message in flight. With only one, detecting a loss would depend on luck.
+const SENDERS: usize = 4;
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let release = harness.install_dedicated("doubted", &[], measured)?;
+    let mut traffic = Traffic::start(&release, GROUP, &ClientKind::Inside)?;
+    let load = traffic.load(GROUP, SENDERS)?;
+    for _ in 0..ROUNDS {
+        traffic.await_progress()?;
+        let (_, pod) = faults::leader(&release, GROUP)?;
+        traffic.record_fault(&format!("{} is frozen", pod.name))?;
+        pod.freeze(true);
+        std::thread::sleep(FREEZE_TIME);
+        pod.freeze(false);
+        await_recovery(&release, measured, "frozen")?;
+    }
+    for _ in 0..ROUNDS {
+        traffic.await_progress()?;
+        let (_, pod) = faults::leader(&release, GROUP)?;
+        traffic.record_fault(&format!("{} reaches no replica", pod.name))?;
+        let others = release.pods("broker").into_iter().filter(|other| other.name != pod.name);
+        let others = others.map(|other| other.host()).collect::<Result<Vec<_>>>()?;
+        let host = pod.host()?;
+        host.partition_from(&others)?;
+        std::thread::sleep(PARTITION_TIME);
+        host.rejoin(&others)?;
+        await_recovery(&release, measured, "without replicas")?;
+    }
+    traffic.await_progress()?;
+    let sent = traffic.end_load(&load)?;
+    measured.notes.push(format!("{sent} messages beside the counted ones"));
+    traffic.verify(measured)?;
+    harness.delete_release(&release)
+}
+
+fn await_recovery(release: &Release, measured: &mut Measurements, what: &str) -> Result<()> {
+    std::thread::sleep(Duration::from_secs(3));
+    faults::await_healthy(release, GROUP, 3)?;
+    measured.notes.push(format!("{what}: {} masters until now", group_state(release, GROUP)?.master_epoch));
+    Ok(())
+}

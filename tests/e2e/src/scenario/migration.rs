@@ -1,0 +1,205 @@
+//! Runs the commands of docs/guides/move.md while existing clients produce and consume every kind of message.
+
+use std::fs;
+use std::thread;
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+use serde_json::{Value, json};
+
+use super::guide::{Guide, NAMESPACE};
+use super::harness::{GROUP, Harness, await_groups};
+use super::traffic::{ClientKind, Traffic};
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::helm::{Helm, parse_objects};
+use crate::manifest;
+use crate::progress::log_progress;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::rocketmq::driver::replies::MixedWorkload;
+use crate::rocketmq::topics::{self, Metadata};
+use crate::testbed::Testbed;
+use crate::tools::Tool;
+
+pub const FROM_RAFT: Scenario = Scenario {
+    name: "moved",
+    about: "docs/guides/move.md from another chart's DLedger cluster on 4.9.7, while existing clients send every kind \
+            of message",
+    extent: Extent::All,
+    tools: &[ROCKETMQ_5, Tool::Helm, Tool::RocketMq("4.9.7")],
+    run: from_raft,
+};
+
+pub const FROM_MASTERS: Scenario = Scenario {
+    name: "moved-back",
+    about: "docs/guides/move.md from two master-slave groups on 4.9.7; a new master is killed midway, and the \
+            migration is rolled back",
+    extent: Extent::All,
+    tools: &[ROCKETMQ_5, Tool::Helm, Tool::RocketMq("4.9.7")],
+    run: from_masters,
+};
+
+pub const FROM_ACCOUNTS: Scenario = Scenario {
+    name: "moved-accounts",
+    about: "docs/guides/move.md from one broker on 5.3.3 whose clients use ACL",
+    extent: Extent::All,
+    tools: &[ROCKETMQ_5, Tool::RocketMq("5.3.3")],
+    run: from_accounts,
+};
+
+const PAGE: &str = "docs/guides/move.md";
+/// The name of the old release, with whose name servers the new brokers register.
+const OLD: &str = "old";
+const NAME_SERVERS: &str = "old-namesrv-0.old-namesrv-headless:9876;old-namesrv-1.old-namesrv-headless:9876";
+const NO_CREDENTIALS: [&str; 2] = ["", ""];
+const KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
+/// The longest allowed gap in sending for any message kind, in milliseconds.
+const MAX_GAP_MS: u64 = 5000;
+/// Existing clients refresh their routes every 30 s.
+const ROUTE_REFRESH: Duration = Duration::from_secs(35);
+const READ_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// Renders the third-party chart with these settings, and applies the `[old, new]` text replacements.
+fn chart(testbed: &Testbed, name: &str, set: &str, lines: &[[&str; 2]]) -> Result<Vec<Value>> {
+    let args =
+        ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set];
+    // By default, a broker checks open transactions once a minute.
+    let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(lines);
+    let chart = Helm::v4(testbed)?.run(&args)?;
+    parse_objects(testbed, name, &all.fold(chart, |text, [old, new]| text.replace(old, new)))
+}
+
+fn from_raft(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let objects = chart(&harness.testbed, OLD, "broker.replicas=3", &[])?;
+    let old = install_old(harness, measured, objects, (&["old-broker"], 3))?;
+    create_topics(&old, &["old-broker"])?;
+    let migration = Migration::begin(&old, NO_CREDENTIALS)?;
+    migration.guide.run_steps(&["values", "join", "look", "import", "keep-order", "topics"])?;
+    thread::sleep(ROUTE_REFRESH);
+    migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
+    migration.end(measured, true)
+}
+
+fn from_masters(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    let roles = [
+        ["enableDLegerCommitLog=true", "enableDLegerCommitLog=false"],
+        ["dLegerSelfId=n0", "brokerRole=ASYNC_MASTER"],
+        ["dLegerSelfId=n1", "brokerRole=SLAVE\n    brokerId=1"],
+    ];
+    let mut objects = chart(&harness.testbed, OLD, "broker.replicas=2", &roles)?;
+    let others = [["old-broker-b-namesrv", "old-namesrv"], ["nodePort: 3191", "nodePort: 3192"]];
+    let same_name_servers = [roles.as_slice(), &others].concat();
+    let second = chart(&harness.testbed, "old-broker-b", "broker.replicas=2,broker.port=31411", &same_name_servers)?;
+    let is_broker = |object: &Value| {
+        object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with("old-broker-b-broker"))
+    };
+    objects.extend(second.into_iter().filter(is_broker));
+    let groups = ["old-broker", "old-broker-b-broker"];
+    let old = install_old(harness, measured, objects, (&groups, 2))?;
+    create_topics(&old, &groups)?;
+    let migration = Migration::begin(&old, NO_CREDENTIALS)?;
+    migration.guide.run_steps(&["values", "join", "import", "topics"])?;
+    thread::sleep(ROUTE_REFRESH);
+    let new = migration.guide.release(&["values.yaml", "old.yaml"])?;
+    let (_, master) = faults::leader(&new, GROUP)?;
+    log_progress("kill -9 of the new master");
+    faults::kill_and_await_restart(&new, &master)?;
+    faults::await_healthy(&new, GROUP, 3)?;
+    migration.guide.run_steps(&["close", "wait", "back"])?;
+    old.testbed.client().delete(manifest::find(&new.objects, "StatefulSet", GROUP)?, &json!({}))?;
+    migration.end(measured, false)
+}
+
+/// An ACL 1.0 file, which RocketMQ 5.3 still reads.
+const ACCOUNTS: &str = "accounts:\n\
+    - accessKey: shop\n  secretKey: shop-12345\n  admin: false\n  defaultTopicPerm: PUB|SUB\n  defaultGroupPerm: PUB|SUB\n\
+    - accessKey: boss\n  secretKey: boss-12345\n  admin: true\n";
+
+fn from_accounts(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    // RocketMQ resolves the file's path relative to its home directory.
+    let values = json!({"broker": {
+        "config": {"aclEnable": true, "autoCreateTopicEnable": true, "transactionCheckInterval": 5000},
+        "jvm": {"options": ["-Drocketmq.acl.plain.file=/../../../accounts/plain_acl.yml"]},
+        "extraVolumes": [{"name": "accounts", "configMap": {"name": "accounts"}}],
+        "extraVolumeMounts": [{"name": "accounts", "mountPath": "/accounts"}],
+    }});
+    let file = harness.testbed.scratch.path("accounts.yaml");
+    fs::write(&file, values.to_string())?;
+    let set = "mode=standalone,version=5.3.3,broker.replicas=1,namesrv.replicas=2,console.enabled=false";
+    let mut objects = rendered(&harness.testbed, &["-f", &file.display().to_string(), "--set", set])?;
+    let metadata = json!({"name": "accounts", "namespace": NAMESPACE});
+    let data = json!({"plain_acl.yml": ACCOUNTS});
+    objects.insert(0, json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}));
+    let old = install_old(harness, measured, objects, (&["old-broker"], 1))?;
+    let migration = Migration::begin(&old, ["shop", "shop-12345"])?;
+    fs::write(migration.guide.shell.dir.join("plain_acl.yml"), ACCOUNTS)?;
+    migration.guide.run_steps(&["values", "accounts", "join", "import", "keep-order", "topics"])?;
+    thread::sleep(ROUTE_REFRESH);
+    migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
+    migration.end(measured, true)
+}
+
+fn rendered(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
+    let small = manifest::small_values(&testbed.tools).display().to_string();
+    manifest::render(&testbed.tools, OLD, NAMESPACE, &[&["-f", &small], arguments].concat())
+}
+
+/// Installs the old cluster.
+fn install_old(
+    harness: &mut Harness,
+    measured: &mut Measurements,
+    objects: Vec<Value>,
+    (groups, members): (&[&str], usize),
+) -> Result<Release> {
+    harness.delete_shared_cluster()?;
+    harness.testbed.create_privileged_namespace(NAMESPACE)?;
+    let old = Release::from_named_objects(&harness.testbed, NAMESPACE, OLD, objects);
+    old.apply(&old.objects)?;
+    await_groups(&old, groups, members, measured)?;
+    Ok(old)
+}
+
+fn create_topics(old: &Release, groups: &[&str]) -> Result<()> {
+    let new: Vec<Metadata> = KINDS.iter().map(|kind| Metadata::topic(kind, 4)).collect();
+    for group in groups {
+        let created = old.cluster(|cluster| topics::create(cluster, group, &new, Duration::from_mins(1)));
+        Assertion::TopicSynced.attribute(created)?;
+    }
+    Ok(())
+}
+
+/// A migration in progress: the guide, and the clients of the old cluster.
+struct Migration<'a> {
+    guide: Guide<'a>,
+    clients: Traffic<'a>,
+}
+
+impl<'a> Migration<'a> {
+    fn begin(old: &'a Release, account: [&'static str; 2]) -> Result<Self> {
+        let from = ClientKind::Existing { name_servers: NAME_SERVERS.to_owned(), account };
+        let clients = Traffic::join(old, KINDS[0], &from)?;
+        clients.driver().start_mixed_workload(&KINDS)?;
+        Ok(Self { guide: Guide::open(&old.testbed, PAGE)?, clients })
+    }
+
+    /// Stops the producers and checks that no message is lost. Without a crash, delivery must also be exactly once and
+    /// in order.
+    fn end(self, measured: &mut Measurements, is_crash_free: bool) -> Result<()> {
+        let MixedWorkload { kinds } = self.clients.driver().stop_mixed_workload(READ_TIMEOUT)?;
+        for (kind, stats) in &kinds {
+            let text = format!("{kind}: {stats}");
+            log_progress(&text);
+            measured.notes.push(text);
+        }
+        for (kind, stats) in &kinds {
+            let text = || format!("{kind}: {stats}");
+            ensure!(stats.acknowledged > 1000, "only {} {kind} messages were sent", stats.acknowledged);
+            Assertion::NothingLost.check(stats.lost == 0, text)?;
+            Assertion::PositionsOnce.check(stats.twice == 0 || !is_crash_free, text)?;
+            Assertion::Gap.check(stats.longest_ms <= MAX_GAP_MS, text)?;
+            Assertion::PositionsOnce.check(!is_crash_free || kind != "ordered" || stats.disordered == 0, text)?;
+        }
+        self.guide.shell.testbed.delete_namespace(NAMESPACE)
+    }
+}

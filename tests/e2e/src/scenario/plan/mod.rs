@@ -1,0 +1,151 @@
+//! Compares the predictions of `rmq plan` with the real API server and controllers.
+//!
+//! All nodes are cordoned, so that no Pod starts. The workloads' revisions show which Pods would restart.
+
+mod unchanged;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::apply::{apply, apply_collecting_rejections, examples};
+use super::harness::Harness;
+use super::{Extent, Scenario};
+use crate::control_plane::client::Client;
+use crate::manifest;
+use crate::process::wait_for;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::testbed::{NODES, Testbed};
+use crate::tools::Tools;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "planned",
+    about: "rmq plan predicts the rejections and restarts of tests/data/plan/changes.txt, and no change for live \
+            examples",
+    extent: Extent::All,
+    tools: &[],
+    run,
+};
+
+const CHANGES: &str = "tests/data/plan/changes.txt";
+
+/// The time for a controller to observe a changed object.
+const OBSERVE_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The fields of `rmq plan -o json` that the scenarios verify.
+#[derive(Debug, Deserialize)]
+pub struct Plan {
+    /// The plan's summary line.
+    pub summary: String,
+    effects: Vec<Effect>,
+    /// The workloads whose Pods are replaced.
+    #[serde(default)]
+    restarts: BTreeSet<String>,
+    changed: usize,
+    added: usize,
+    unknown: Vec<Value>,
+}
+
+#[derive(Debug, Deserialize)]
+struct Effect {
+    severity: String,
+    objects: Vec<String>,
+}
+
+impl Plan {
+    /// Runs `rmq plan` on two files, with additional flags.
+    pub fn run(tools: &Tools, files: &[impl AsRef<Path>; 2], flags: &[&str]) -> Result<Self> {
+        let [old, new] = files.each_ref().map(|file| file.as_ref().to_str().context("a path that is no text"));
+        let printed = manifest::run_rmq(tools, &[&["plan", old?, new?, "-o", "json"], flags].concat(), "")?;
+        serde_json::from_str(&printed).context("rmq plan prints something else")
+    }
+
+    fn rejected(&self) -> BTreeSet<String> {
+        let rejected = self.effects.iter().filter(|effect| effect.severity == "refused");
+        rejected.flat_map(|effect| effect.objects.clone()).collect()
+    }
+}
+
+fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
+    let text = std::fs::read_to_string(testbed.tools.project.join(CHANGES))?;
+    let (mut count, mut mismatches) = (0, Vec::new());
+    for change in text.split("\n== ").skip(1) {
+        count += 1;
+        let about = change.lines().next().unwrap_or_default();
+        let mismatch_list =
+            differences(testbed, change, &format!("planned-{count}")).with_context(|| about.to_owned())?;
+        mismatches.extend(mismatch_list.into_iter().map(|mismatch_list| format!("{about}: {mismatch_list}")));
+    }
+    ensure!(count > 0, "there are no changes");
+    measured.notes.push(format!("{count} changes"));
+    let examples = examples(testbed)?;
+    for example in &examples {
+        let mismatch_list = unchanged::difference(testbed, example).with_context(|| example.clone())?;
+        mismatches.extend(mismatch_list.map(|mismatch_list| format!("{example}: {mismatch_list}")));
+    }
+    measured.notes.push(format!("{} examples read back from the API server", examples.len()));
+    Assertion::Commands.check(mismatches.is_empty(), || mismatches.join("\n"))?;
+    testbed.restore_nodes()
+}
+
+/// Applies the old and then the new values of a change, and returns the mismatches with `rmq plan`.
+fn differences(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<String>> {
+    let values = |mark: &str| -> Result<_> {
+        let file = testbed.scratch.path(&format!("{namespace}{mark}.yaml"));
+        let line = change.lines().find_map(|line| line.strip_prefix(mark)?.strip_prefix(' '));
+        std::fs::write(&file, line.with_context(|| format!("no line begins with {mark}"))?)?;
+        Ok(file)
+    };
+    let files = [values("-")?, values("+")?];
+    // The names of PersistentVolumes contain the namespace.
+    let plan = Plan::run(&testbed.tools, &files, &["-n", namespace])?;
+    let [old, new] = files
+        .map(|file| manifest::render(&testbed.tools, Release::NAME, namespace, &["-f", &file.display().to_string()]));
+    let (old, new) = (old?, new?);
+    testbed.create_namespace_for(&[&old[..], &new].concat(), namespace)?;
+    apply(testbed.client(), &old)?;
+    let before = revisions(testbed.client(), &old)?;
+    let rejected = apply_collecting_rejections(testbed.client(), &new)?;
+    // Discard the warnings of this change, or they would fail the next one.
+    testbed.client().take_warnings();
+    let after = revisions(testbed.client(), &old)?;
+    testbed.drain_namespace(namespace)?;
+    let restarted = before.keys().filter(|name| before[*name] != after[*name]).cloned().collect();
+    let mut mismatch_list = Vec::new();
+    for (what, predicted, observed) in
+        [("refused", plan.rejected(), rejected.into_keys().collect()), ("restarted", plan.restarts, restarted)]
+    {
+        if predicted != observed {
+            mismatch_list.push(format!("{what} is {observed:?}, and rmq plan says {predicted:?}"));
+        }
+    }
+    Ok(mismatch_list)
+}
+
+/// Returns the current Pod template revision of each workload.
+fn revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
+    let owners = objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
+    let revision = |object: &Value| {
+        let name = manifest::display_name(object);
+        let observed = wait_for(&format!("controller that has seen {name}"), OBSERVE_TIMEOUT, || {
+            let live = client.read(object)?;
+            let is_observed = live["status"]["observedGeneration"] == live["metadata"]["generation"];
+            Ok(is_observed.then_some(live))
+        })?;
+        let deployment_revision = &observed["metadata"]["annotations"]["deployment.kubernetes.io/revision"];
+        let revision =
+            if deployment_revision.is_null() { &observed["status"]["updateRevision"] } else { deployment_revision };
+        ensure!(revision.is_string(), "{name} has no revision");
+        Ok((name, revision.clone()))
+    };
+    owners.map(revision).collect()
+}

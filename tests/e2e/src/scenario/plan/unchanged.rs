@@ -1,0 +1,54 @@
+//! Objects read back from the API server do not differ from the values that they were rendered from.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+use super::{Plan, revisions};
+use crate::manifest;
+use crate::process::output;
+use crate::release::Release;
+use crate::scenario::apply::apply;
+use crate::testbed::Testbed;
+
+/// Applies an example, reads it back, and returns what `rmq plan` reports unless that is no change.
+pub fn difference(testbed: &Testbed, example: &str) -> Result<Option<String>> {
+    let stem = Path::new(example).file_stem().context("an example without a name")?;
+    let namespace = format!("live-{}", stem.display());
+    let objects = manifest::render(&testbed.tools, Release::NAME, &namespace, &["-f", example])?;
+    testbed.create_namespace_for(&objects, &namespace)?;
+    apply(testbed.client(), &objects)?;
+    // Once the controllers have written a status, the Pods, ReplicaSets and PVCs exist.
+    revisions(testbed.client(), &objects)?;
+    let live = testbed.scratch.path(&format!("{namespace}.yaml"));
+    std::fs::write(&live, read_back(testbed, &namespace, &objects)?)?;
+    testbed.drain_namespace(&namespace)?;
+    let Plan { summary, effects, restarts, changed, added, unknown } =
+        Plan::run(&testbed.tools, &[live, PathBuf::from(example)], &[])?;
+    let is_unchanged = effects.is_empty() && restarts.is_empty() && changed == 0 && added == 0 && unknown.is_empty();
+    Ok((!is_unchanged).then(|| {
+        format!(
+            "{summary} (changed: {changed}, added: {added}, restarts: {restarts:?}, unknown: {}, effects: {effects:?})",
+            Value::from(unknown)
+        )
+    }))
+}
+
+/// Returns what `kubectl get -o yaml` prints for the rendered kinds, and for the objects that controllers create.
+fn read_back(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<Vec<u8>> {
+    let get =
+        |arguments: &[&str]| output(testbed.kubectl().args(["get", "-n", namespace, "-o", "yaml"]).args(arguments));
+    let (volumes, others): (Vec<&Value>, _) = objects.iter().partition(|object| object["kind"] == "PersistentVolume");
+    let mut kinds: BTreeSet<&str> = others.iter().filter_map(|object| object["kind"].as_str()).collect();
+    kinds.extend(["Pod", "ReplicaSet", "PersistentVolumeClaim"]);
+    let mut text = get(&[&Vec::from_iter(kinds).join(",")])?;
+    // PersistentVolumes have no namespace: a list would include those of other examples.
+    let names: Vec<&str> = volumes.iter().filter_map(|volume| volume["metadata"]["name"].as_str()).collect();
+    if !names.is_empty() {
+        text.extend(b"---\n");
+        text.extend(get(&[&["PersistentVolume"], &names[..]].concat())?);
+    }
+    Ok(text)
+}

@@ -1,0 +1,90 @@
+//! A shell that runs documented commands, with its own working directory and `PATH`.
+
+use std::ffi::OsString;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output, Stdio};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::process;
+use crate::progress::log_progress;
+use crate::report::assertion::Assertion;
+use crate::testbed::Testbed;
+
+/// The timeout of one command, in seconds.
+const TIMEOUT_SECONDS: &str = "600";
+
+pub struct Shell<'a> {
+    pub testbed: &'a Testbed,
+    pub dir: PathBuf,
+    path: OsString,
+}
+
+impl<'a> Shell<'a> {
+    /// Creates an empty working directory, and puts `kubectl`, `rmq` and these programs on the `PATH`.
+    pub fn new(testbed: &'a Testbed, name: &str, others: &[(&str, &Path)]) -> Result<Self> {
+        let tools = &testbed.tools;
+        let dir = testbed.scratch.empty_dir(name)?;
+        let programs = testbed.scratch.empty_dir(&format!("{name}-path"))?;
+        let kubectl = tools.kubernetes.join("kubectl");
+        let defaults = [("kubectl", kubectl.as_path()), ("kubectl-rmq", &tools.rmq), ("rmq", &tools.rmq)];
+        for (name, program) in defaults.iter().chain(others) {
+            link(program, &programs.join(name))?;
+        }
+        let rest = std::env::var_os("PATH").unwrap_or_default();
+        let path = std::env::join_paths(std::iter::once(programs).chain(std::env::split_paths(&rest)))?;
+        Ok(Self { testbed, dir, path })
+    }
+
+    /// Runs the code block after a marker such as `<!-- step: join -->` in a guide, and logs its output.
+    pub fn run_step(&self, guide: &'static str, marker: &str) -> Result<()> {
+        log_progress(marker);
+        let printed = self.step_output(guide, marker)?;
+        printed.lines().filter(|line| !line.contains("serverside-applied")).for_each(log_progress);
+        Ok(())
+    }
+
+    /// Runs the code block after a marker, and returns its stdout.
+    pub fn step_output(&self, guide: &'static str, marker: &str) -> Result<String> {
+        let commands = self.block(guide, marker)?;
+        // `kubectl diff` exits with 1 if there are differences.
+        let code = i32::from(commands.contains("kubectl diff"));
+        // A user would stop at the first failing command. Programs in the working directory take precedence.
+        let printed = self.run(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), code).context(guide);
+        Assertion::Commands.attribute(printed)
+    }
+
+    /// Returns the code block after a marker in a guide.
+    pub fn block(&self, guide: &str, marker: &str) -> Result<String> {
+        let text = fs::read_to_string(self.testbed.tools.project.join(guide))?;
+        let (_, rest) =
+            text.split_once(&format!("<!-- {marker} -->\n```")).with_context(|| format!("{guide}: {marker}?"))?;
+        let block = rest.split_once("```").and_then(|(block, _)| block.split_once('\n'));
+        Ok(block.context("no end of the block")?.1.to_owned())
+    }
+
+    /// Runs a script and returns its stdout. Fails on another exit code or on a warning.
+    pub fn run(&self, text: &str, code: i32) -> Result<String> {
+        let output = self.output(text)?;
+        let (printed, stderr) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+        ensure!(process::exit_code(output.status) == code, "{text}\n{}\n{printed}\n{stderr}", output.status);
+        let warning = stderr.lines().find(|line| line.starts_with("Warning") || line.starts_with("WARNING"));
+        ensure!(warning.is_none(), "{text}\n{}", warning.unwrap_or_default());
+        Ok(printed.into_owned())
+    }
+
+    pub fn output(&self, text: &str) -> Result<Output> {
+        let mut bash = Command::new("timeout");
+        bash.args([TIMEOUT_SECONDS, "bash", "--norc", "--noprofile", "-o", "pipefail", "-c", text]);
+        bash.current_dir(&self.dir).env_clear().env("PATH", &self.path).env("HOME", &self.dir);
+        // git requires a committer address.
+        bash.env("EMAIL", "reader@example.org");
+        bash.env("KUBECONFIG", &self.testbed.control_plane.kubeconfig).stdin(Stdio::null());
+        bash.output().context("cannot start bash")
+    }
+}
+
+pub fn link(target: &Path, name: &Path) -> Result<()> {
+    std::os::unix::fs::symlink(target, name).with_context(|| format!("cannot make {}", name.display()))
+}

@@ -1,0 +1,162 @@
+//! Upgrades a cluster from the manifests of an older `rmq` to the current ones, under load.
+
+use std::fs;
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+
+use super::change::under_load;
+use super::harness::{GROUP, Harness, boot};
+use super::helm::CHART;
+use super::{Extent, ROCKETMQ_5, Scenario, faults};
+use crate::helm::{Helm, parse_objects};
+use crate::kubelet::pods::PodHandle;
+use crate::process::wait_for;
+use crate::release::Release;
+use crate::report::assertion::Assertion;
+use crate::report::measured::Measurements;
+use crate::rocketmq::remoting::{Code, Request};
+use crate::tools::Tool;
+
+pub const SCENARIO: Scenario = Scenario {
+    name: "upgraded",
+    about: "controller mode on 5.5.0: a cluster from the oldest supported rmq is upgraded to the current manifests \
+            under load; no message is lost",
+    extent: Extent::All,
+    tools: &[ROCKETMQ_5],
+    run: |harness, measured| run(harness, measured, OLDEST, None),
+};
+
+pub const WITH_COORDINATOR: Scenario = Scenario {
+    name: "upgraded-coordinator",
+    about: "`upgraded` for a later cluster, with coordinator sidecars and a topics Job",
+    run: |harness, measured| run(harness, measured, LATER, None),
+    ..SCENARIO
+};
+
+pub const BY_HELM: Scenario = Scenario {
+    name: "upgraded-helm",
+    about: "`upgraded` with Helm 3, which deletes the ConfigMap of the old brokers while they still run",
+    tools: &[ROCKETMQ_5, Tool::Helm],
+    run: |harness, measured| run(harness, measured, OLDEST, Some(&Helm::v3(&harness.testbed)?)),
+    ..SCENARIO
+};
+
+pub const WITH_COORDINATOR_BY_HELM: Scenario = Scenario {
+    name: "upgraded-coordinator-helm",
+    about: "`upgraded-coordinator` with Helm 4, which also deletes the old ConfigMap",
+    run: |harness, measured| run(harness, measured, LATER, Some(&Helm::v4(&harness.testbed)?)),
+    ..BY_HELM
+};
+
+/// The output of earlier versions for `small.yaml` and this namespace. Do not edit it: it represents deployed clusters.
+const MANIFESTS: &str = "tests/e2e/released";
+const NAMESPACE: &str = "upgraded";
+
+/// A file of [`MANIFESTS`], and the arguments with which it was rendered.
+type Released = (&'static str, &'static [&'static str]);
+
+const OLDEST: Released = ("controller.yaml", &[]);
+const LATER: Released = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
+
+/// The ConfigMap from which brokers of both releases run their probes and preStop hook.
+const OLD_SCRIPTS: &str = "rocketmq-broker-config-controller";
+
+const BROKER_PORT: u16 = 10911;
+const REPLACE_TIMEOUT: Duration = Duration::from_mins(8);
+
+fn run(
+    harness: &mut Harness,
+    measured: &mut Measurements,
+    (file, arguments): Released,
+    helm: Option<&Helm>,
+) -> Result<()> {
+    harness.delete_shared_cluster()?;
+    let testbed = &harness.testbed;
+    let release = Release::prepare(testbed, NAMESPACE, arguments, |_| Ok(()))?;
+    let old = fs::read_to_string(testbed.tools.project.join(MANIFESTS).join(file))?;
+    match helm {
+        Some(helm) => Assertion::Helm.attribute(install(helm, &release, &old))?,
+        None => Assertion::ApiServer.attribute(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
+    }
+    boot(&release, measured)?;
+    faults::await_healthy(&release, GROUP, 3)?;
+    under_load(&release, "the manifests of today are applied", measured, || {
+        let brokers = release.pods("broker").into_iter().map(OldBroker::new).collect();
+        match helm {
+            Some(helm) => Assertion::Helm.attribute(upgrade(helm, &release))?,
+            None => Assertion::ApiServer.attribute(release.apply(&release.objects))?,
+        }
+        Assertion::Rollout.attribute(await_replacement(brokers))
+    })?;
+    if release.topics_job().is_ok() {
+        let (succeeded, log) = release.await_topics_job()?;
+        Assertion::TopicSynced.check(succeeded, || log)?;
+    }
+    harness.delete_release(&release)
+}
+
+/// Installs old manifests as a Helm release, from a chart that contains nothing else.
+fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
+    let chart = release.testbed.scratch.dir("released-chart")?;
+    fs::create_dir_all(chart.join("templates"))?;
+    fs::write(chart.join("Chart.yaml"), "apiVersion: v2\nname: rocketmq\nversion: 0.0.1\n")?;
+    fs::write(chart.join("manifests.yaml"), manifests)?;
+    fs::write(chart.join("templates/all.yaml"), r#"{{ .Files.Get "manifests.yaml" }}"#)?;
+    helm.run(&["install", Release::NAME, &chart.display().to_string(), "-n", NAMESPACE]).map(drop)
+}
+
+fn upgrade(helm: &Helm, release: &Release) -> Result<()> {
+    let mut call = vec!["upgrade", Release::NAME, CHART, "-n", NAMESPACE];
+    call.extend(release.arguments().iter().map(String::as_str));
+    helm.run_with_post_renderer(&call)?;
+    let kept = release.testbed.client().find(&format!("/api/v1/namespaces/{NAMESPACE}/configmaps/{OLD_SCRIPTS}"))?;
+    ensure!(kept.is_none(), "Helm has not deleted ConfigMap {OLD_SCRIPTS}");
+    Ok(())
+}
+
+/// A broker Pod from before the upgrade.
+struct OldBroker {
+    pod: Arc<PodHandle>,
+    restarts: u32,
+    /// Whether the broker was master in its latest response.
+    is_master: bool,
+}
+
+impl OldBroker {
+    fn new(pod: Arc<PodHandle>) -> Self {
+        Self { restarts: pod.snapshot().restarts, pod, is_master: false }
+    }
+
+    /// Returns whether the Pod is gone. Fails if it is unhealthy before its deletion, or stops without a switchover.
+    fn is_replaced(&mut self) -> Result<bool> {
+        let (view, name) = (self.pod.snapshot(), &self.pod.name);
+        if self.pod.gone.load(Ordering::Relaxed) {
+            ensure!(!self.is_master, "{name} stopped as the master, without a switchover");
+            return Ok(true);
+        }
+        if self.pod.is_deleted() {
+            let address = SocketAddr::new(view.address.context("a Pod without an address")?.into(), BROKER_PORT);
+            // A broker that is shutting down no longer responds.
+            if let Ok(response) = Request::new(Code::HaStatus).send(address, Duration::from_secs(1)) {
+                self.is_master =
+                    response.body::<Value>()?["master"].as_bool().context("an HA status without a role")?;
+            }
+        } else {
+            ensure!(view.is_ready, "{name} became unready before it was replaced");
+            ensure!(view.restarts == self.restarts, "{name} restarted before it was replaced");
+        }
+        Ok(false)
+    }
+}
+
+fn await_replacement(mut brokers: Vec<OldBroker>) -> Result<()> {
+    wait_for("replacement of the old brokers", REPLACE_TIMEOUT, || {
+        let replaced = brokers.iter_mut().map(OldBroker::is_replaced).collect::<Result<Vec<_>>>()?;
+        Ok(replaced.iter().all(|is_replaced| *is_replaced).then_some(()))
+    })
+}

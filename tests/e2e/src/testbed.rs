@@ -1,0 +1,284 @@
+//! The three-node Kubernetes cluster on which scenarios run, with its network and DNS.
+
+use std::net::IpAddr;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use anyhow::Result;
+use serde_json::{Value, json};
+
+use crate::control_plane::client::Client;
+use crate::control_plane::nodes::{Heartbeats, Node};
+use crate::control_plane::storage::Provisioner;
+use crate::control_plane::{ControlPlane, Settings};
+use crate::kubelet::Kubelet;
+use crate::network::dns::{Additions, ClusterDns};
+use crate::network::{Balancers, GATEWAY, Network, ProxyHandle, ServiceProxy};
+use crate::node::{Launch, Nodes, RealNodes};
+use crate::process::wait_for;
+use crate::sandbox::Scratch;
+use crate::tools::Tools;
+
+/// The node names and addresses that the examples use.
+pub const NODES: [(&str, &str); 3] =
+    [("node1", "192.168.1.176"), ("node2", "192.168.1.177"), ("node3", "192.168.1.178")];
+
+/// A spare machine, which a scenario can join to the cluster to replace a node.
+pub const SPARE: (&str, &str) = ("node4", "192.168.1.179");
+
+/// The label on the namespaces that scenarios create.
+const TEST_LABEL: &str = "rmq.dev/e2e";
+
+/// The node port range of the API servers. It covers every example, including the original chart's ports.
+pub const NODE_PORTS: &str = "28000-32767";
+
+/// A running Kubernetes cluster. Dropping it stops all components.
+#[derive(Debug)]
+pub struct Testbed {
+    pub tools: Tools,
+    pub scratch: Scratch,
+    pub network: Arc<Network>,
+    pub control_plane: ControlPlane,
+    /// Runs the Pods on simulated nodes, or observes them on real nodes.
+    pub kubelet: Arc<Kubelet>,
+    node_backend: NodeBackend,
+    /// The cluster DNS.
+    pub dns: Mutex<ClusterDns>,
+    _provisioner: Provisioner,
+}
+
+/// The implementation of nodes and Service routing.
+#[derive(Debug)]
+enum NodeBackend {
+    Simulated { proxy: ProxyHandle, _heartbeats: Heartbeats, _balancers: Balancers },
+    Real(RealNodes),
+}
+
+impl Testbed {
+    /// Starts the control plane, the nodes and DNS. The nodes are real if the tools include their programs.
+    pub fn start(tools: &Tools, scratch: &Scratch, logs: PathBuf) -> Result<Self> {
+        let simulated = if tools.nodes() == Nodes::Real { Vec::new() } else { [NODES.as_slice(), &[SPARE]].concat() };
+        let network = Arc::new(Network::new(&simulated)?);
+        let settings = Settings { name: "plane", port: 6443, node_ports: NODE_PORTS };
+        let mut control_plane = ControlPlane::start(&tools.kubernetes, scratch, settings)?;
+        control_plane.start_controllers(&tools.kubernetes, tools.nodes())?;
+        control_plane.install_crds(&tools.kubernetes, &tools.types)?;
+        let kubelet = Arc::new(Kubelet::start(&control_plane.client, tools, scratch, &network, logs)?);
+        let mut additions = Additions::default();
+        let node_backend = if let Some(tools) = &tools.nodes {
+            // kube-proxy translates the address of the DNS Service to this one.
+            additions.server_lines = format!("    bind {GATEWAY}\n");
+            NodeBackend::Real(RealNodes::start(
+                &Launch { tools, scratch, control_plane: &control_plane, logs: &kubelet.logs() },
+                &NODES,
+            )?)
+        } else {
+            for (name, address) in &simulated {
+                kubelet.add_node(name, address);
+            }
+            NODES.into_iter().try_for_each(|machine| Node::from(machine).create(&control_plane.client))?;
+            let (nodes, power) = (simulated.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
+            NodeBackend::Simulated {
+                _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| power.is_unreachable(node)),
+                proxy: ServiceProxy::default().start(&control_plane.client),
+                _balancers: Balancers::start(&control_plane.client, &network),
+            }
+        };
+        let dns = ClusterDns::start(&tools.kubernetes, &scratch.dir("dns")?, &control_plane.kubeconfig, &additions)?;
+        Ok(Self {
+            _provisioner: Provisioner::start(&control_plane.client, scratch)?,
+            node_backend,
+            dns: Mutex::new(dns),
+            tools: tools.clone(),
+            scratch: scratch.clone(),
+            network,
+            control_plane,
+            kubelet,
+        })
+    }
+
+    /// Returns whether the nodes are real or simulated.
+    pub fn nodes(&self) -> Nodes {
+        self.tools.nodes()
+    }
+
+    pub fn client(&self) -> &Client {
+        &self.control_plane.client
+    }
+
+    /// Fails if a component of the testbed has failed.
+    pub fn check(&self) -> Result<()> {
+        self.control_plane.check()?;
+        match &self.node_backend {
+            NodeBackend::Simulated { proxy, .. } => proxy.check()?,
+            NodeBackend::Real(nodes) => nodes.check()?,
+        }
+        self.dns.lock().unwrap_or_else(PoisonError::into_inner).check()?;
+        self.kubelet.check()
+    }
+
+    /// Creates a namespace that enforces the `restricted` Pod Security Standard.
+    pub fn create_namespace(&self, name: &str) -> Result<()> {
+        self.create_labelled_namespace(
+            name,
+            &json!({
+                TEST_LABEL: "true",
+                "pod-security.kubernetes.io/enforce": "restricted",
+                "pod-security.kubernetes.io/warn": "restricted",
+            }),
+        )
+    }
+
+    /// Creates the strictest namespace that admits these objects.
+    ///
+    /// Only the `privileged` Pod Security Standard admits Pods with `hostNetwork`.
+    pub fn create_namespace_for(&self, objects: &[Value], name: &str) -> Result<()> {
+        let uses_host_network = objects.iter().any(|object| object["spec"]["template"]["spec"]["hostNetwork"] == true);
+        if uses_host_network { self.create_privileged_namespace(name) } else { self.create_namespace(name) }
+    }
+
+    /// Creates a namespace without Pod Security labels, which admits every Pod.
+    pub fn create_privileged_namespace(&self, name: &str) -> Result<()> {
+        self.create_labelled_namespace(name, &json!({TEST_LABEL: "true"}))
+    }
+
+    fn create_labelled_namespace(&self, name: &str, labels: &Value) -> Result<()> {
+        let metadata = json!({"name": name, "labels": labels});
+        self.client().create(&json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})).map(drop)
+    }
+
+    /// Deletes every namespace that scenarios have created.
+    pub fn delete_namespaces(&self) -> Result<()> {
+        for namespace in self.client().list("v1", "Namespace", None)? {
+            let (metadata, name) = (&namespace["metadata"], namespace["metadata"]["name"].as_str().unwrap_or_default());
+            if metadata["labels"][TEST_LABEL] == "true" && metadata["deletionTimestamp"].is_null() {
+                self.delete_namespace(name)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Deletes a namespace and the `PersistentVolumes` of its PVCs, and waits until the namespace is gone.
+    pub fn delete_namespace(&self, name: &str) -> Result<()> {
+        self.drain_namespace(name)?;
+        wait_for("end of the namespace", Duration::from_secs(90), || {
+            let namespace = self.client().find(&format!("/api/v1/namespaces/{name}"))?;
+            Ok(namespace.is_none().then_some(()))
+        })
+    }
+
+    /// Like [`Self::delete_namespace`], but waits only until the Pods and node ports are gone.
+    ///
+    /// The namespace object remains for about 10 s, because its controller starts late and checks twice.
+    pub fn drain_namespace(&self, name: &str) -> Result<()> {
+        let object = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
+        self.client().delete(&object, &json!({}))?;
+        for pod in self.kubelet.pods(name) {
+            self.client().delete(&pod.object(), &json!({"gracePeriodSeconds": 1}))?;
+        }
+        for service in self.client().list("v1", "Service", Some(name))? {
+            let metadata = json!({"name": service["metadata"]["name"], "namespace": name});
+            let object = json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata});
+            self.client().delete(&object, &json!({}))?;
+        }
+        wait_for("end of the namespace's Pods", Duration::from_mins(1), || {
+            Ok(self.kubelet.pods(name).is_empty().then_some(()))
+        })?;
+        for volume in self.client().list("v1", "PersistentVolume", None)? {
+            if volume["spec"]["claimRef"]["namespace"] == name {
+                let metadata = &volume["metadata"]["name"];
+                let object = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": metadata}});
+                self.client().delete(&object, &json!({}))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Resolves a Pod name, a Service name or an IP literal as a Pod in this namespace would.
+    pub fn resolve(&self, namespace: &str, name: &str) -> Option<IpAddr> {
+        if let Ok(address) = name.parse() {
+            return Some(address);
+        }
+        let short_name = name.split('.').next()?;
+        if let Some(address) = self.kubelet.pod(namespace, short_name).and_then(|pod| pod.snapshot().address) {
+            return Some(address.into());
+        }
+        let service = self.client().find(&format!("/api/v1/namespaces/{namespace}/services/{short_name}")).ok()??;
+        service["spec"]["clusterIP"].as_str()?.parse().ok()
+    }
+
+    /// Like [`Self::drain_namespace`], for Pods that may ignore SIGTERM.
+    ///
+    /// Deletes the workloads first, so that they create no replacement Pods with a full grace period.
+    pub fn force_drain_namespace(&self, name: &str) -> Result<()> {
+        for kind in ["StatefulSet", "Deployment"] {
+            for workload in self.client().list("apps/v1", kind, Some(name))? {
+                let metadata = json!({"name": workload["metadata"]["name"], "namespace": name});
+                let object = json!({"apiVersion": "apps/v1", "kind": kind, "metadata": metadata});
+                self.client().delete(&object, &json!({"propagationPolicy": "Orphan"}))?;
+            }
+        }
+        self.drain_namespace(name)
+    }
+
+    /// Cordons or uncordons a node.
+    pub fn cordon(&self, node: &str, unschedulable: bool) -> Result<()> {
+        let object = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}});
+        self.client().patch(&object, "", &json!({"spec": {"unschedulable": unschedulable}})).map(drop)
+    }
+
+    /// Disconnects a node and its Pods from the network. Their processes keep running.
+    pub fn disconnect_node(&self, node: &str) -> Result<()> {
+        self.network.remove_node_address(node)?;
+        self.kubelet.set_unreachable(node, true);
+        self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.disconnect()))
+    }
+
+    /// Reconnects a disconnected node.
+    pub fn reconnect_node(&self, node: &str) -> Result<()> {
+        self.network.restore_node_address(node)?;
+        self.kubelet.set_unreachable(node, false);
+        self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.reconnect()))
+    }
+
+    /// Simulates a power failure: the node's processes stop and its address disappears, without any notification.
+    pub fn power_off_node(&self, node: &str) -> Result<()> {
+        // Disconnect first: killing a process closes its connections, which a power failure does not.
+        self.disconnect_node(node)?;
+        self.kubelet.power_off(node);
+        Ok(())
+    }
+
+    /// Powers a node on again. Its Pods get new addresses.
+    pub fn power_on_node(&self, node: &str) -> Result<()> {
+        self.kubelet.power_on(node);
+        self.reconnect_node(node)
+    }
+
+    /// Registers a machine as a node, unless it already is one.
+    pub fn join_node(&self, machine: (&str, &str)) -> Result<()> {
+        let is_node = self.client().find(&format!("/api/v1/nodes/{}", machine.0))?.is_some();
+        if is_node { Ok(()) } else { Node::from(machine).create(self.client()) }
+    }
+
+    /// Restores the initial nodes, powered on, connected and uncordoned.
+    pub fn restore_nodes(&self) -> Result<()> {
+        let spare = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE.0}});
+        self.client().delete(&spare, &json!({}))?;
+        for (node, address) in NODES {
+            self.join_node((node, address))?;
+            self.kubelet.power_on(node);
+            if self.kubelet.is_unreachable(node) {
+                self.reconnect_node(node)?;
+            }
+            self.cordon(node, false)?;
+        }
+        Ok(())
+    }
+
+    /// Returns a `kubectl` command for this cluster.
+    pub fn kubectl(&self) -> std::process::Command {
+        self.control_plane.kubectl(&self.tools.kubernetes)
+    }
+}
