@@ -1,9 +1,11 @@
 //! Read-only analysis of a cluster, from values or from third-party manifests.
 //!
-//! [`discovery`] finds the RocketMQ components in manifests. The other modules answer one question each.
+//! `load` parses the input files, and [`discovery`] finds the RocketMQ components in them. The other modules
+//! answer one question each.
 
 pub(crate) mod connectivity;
 pub mod discovery;
 pub mod lint;
+pub(crate) mod load;
 pub mod plan;
 pub mod survival;

@@ -1,29 +1,28 @@
-//! Keeps patches and volumes working that users wrote before Pods had the agent.
+//! Keeps patches and extra volumes working that were written for releases without the agent.
 
 use std::collections::BTreeSet;
 
 use crate::analysis::discovery::agent;
 use crate::cluster::naming::{AGENT_VOLUME, SCRIPTLESS_SUFFIX};
+use crate::k8s::view::POD_SPEC;
 use crate::yaml::{FieldPath, Node, Value};
 
-const POD: [&str; 3] = ["spec", "template", "spec"];
-
-/// How earlier releases began the arguments of a proxy, whose command was `bash`.
+/// The first arguments of a proxy in earlier releases, whose command was `bash`.
 const PROXY_WRAPPER: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
 
-/// Returns the agent's ConfigMap with only the metadata of a patched version. Its name is a hash of the rest.
+/// Applies only the metadata of a patched version to the agent's ConfigMap, whose name is a hash of its content.
 pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node {
-    if let Some((own, new)) =
-        object.at_mut(&FieldPath::from(["metadata"])).zip(patched.and_then(|it| it.get("metadata")))
+    if let Some((metadata, new)) =
+        object.at_mut(&FieldPath::from(["metadata"])).zip(patched.and_then(|patched| patched.get("metadata")))
     {
-        own.clone_from(new);
+        metadata.clone_from(new);
     }
     object
 }
 
 /// Restores the agent's volume, mounts and JVM option where a patch has replaced their whole list.
 pub(super) fn restore(before: &Node, after: &mut Node) {
-    let path = FieldPath::from(POD);
+    let path = FieldPath::from(POD_SPEC);
     let Some((before, after)) = before.at(&path).zip(after.at_mut(&path)) else { return };
     let is_agent = |item: &&Node| name(item).is_some_and(|name| name.starts_with(AGENT_VOLUME));
     // The agent's volume is the last one.
@@ -57,17 +56,18 @@ fn restore_option(before: &Node, after: &mut Node) {
 
 /// Returns true if a volume names a ConfigMap by one of these former names.
 pub(super) fn needs_rename(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
-    let projected = volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|it| it.items("sources"));
+    let projected =
+        volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
     volumes
         .iter()
         .chain(projected)
         .filter_map(|source| name(source.get("configMap")?))
-        .any(|it| former_names.contains(it))
+        .any(|name| former_names.contains(name))
 }
 
 /// Points the volumes of a workload that name a ConfigMap by one of these former names to its current name.
 pub(super) fn follow_renames(workload: &mut Node, former_names: &BTreeSet<String>) {
-    let volumes = workload.at_mut(&FieldPath::from(POD)).and_then(|pod| items_mut(pod, "volumes"));
+    let volumes = workload.at_mut(&FieldPath::from(POD_SPEC)).and_then(|pod| items_mut(pod, "volumes"));
     let rename = |source: &mut Node| {
         if let Some(Node { value: Value::String(name), .. }) = source.at_mut(&FieldPath::from(["configMap", "name"]))
             && former_names.contains(name)
@@ -78,7 +78,7 @@ pub(super) fn follow_renames(workload: &mut Node, former_names: &BTreeSet<String
     for volume in volumes.into_iter().flatten() {
         rename(volume);
         let projected = volume.at_mut(&FieldPath::from(["projected"]));
-        projected.and_then(|it| items_mut(it, "sources")).into_iter().flatten().for_each(rename);
+        projected.and_then(|projected| items_mut(projected, "sources")).into_iter().flatten().for_each(rename);
     }
 }
 

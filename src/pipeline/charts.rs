@@ -1,4 +1,4 @@
-//! Findings in what Helm has rendered lead back to the chart: people edit its templates and values, not the stream.
+//! Traces findings in `helm template` output back to the chart, because users edit its templates and values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,14 +7,15 @@ use crate::diagnostic::{Diagnostic, Diagnostics, say};
 use crate::k8s::documents::{self, Origin};
 use crate::yaml::{Node, Value};
 
-/// Names the template behind each finding, and the values behind its line if the template is one of `templates`.
+/// Adds a note with the source template to each finding.
+/// If `templates` has that file, the note also names the values used.
 pub fn in_charts(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
     let origins = origins(sources, findings);
-    let note = |place: Location| {
-        let ((source, _), template) = origins.range(..=(place.source, place.span.range().start)).next_back()?;
-        let template = template.as_deref().filter(|_| *source == place.source)?;
+    let note = |location: Location| {
+        let ((source, _), template) = origins.range(..=(location.source, location.span.range().start)).next_back()?;
+        let template = template.as_deref().filter(|_| *source == location.source)?;
         let name = template.escape_debug();
-        Some(match templates.iter().find_map(|file| values(sources, *file, template, place)) {
+        Some(match templates.iter().find_map(|file| source_values(sources, *file, template, location)) {
             Some(values) => say!("the line comes from {} in {}", values, name),
             None => say!("{} comes from {}", say!("the object"), name),
         })
@@ -25,7 +26,7 @@ pub fn in_charts(sources: &Sources, findings: &Diagnostics, templates: &[SourceI
         .collect()
 }
 
-/// Returns the template of each document, by where that begins, in the files with findings.
+/// Returns the source template of each document in the files with findings, keyed by the document's start offset.
 fn origins(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usize), Option<String>> {
     let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect();
     let mut origins = BTreeMap::new();
@@ -40,28 +41,28 @@ fn origins(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usi
     origins
 }
 
-/// Returns the values from which a file makes the line at a place, if it is that template and only one of its lines fits.
-fn values(sources: &Sources, file: SourceId, template: &str, place: Location) -> Option<String> {
+/// Returns the values that produce the line at a location, if `file` is that template and the match is unambiguous.
+fn source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
     let (source, (_, below_chart)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
     source.name.replace('\\', "/").strip_suffix(below_chart)?.strip_suffix("templates/")?;
-    let stream = sources.text(place.source);
-    let start = stream.get(..place.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);
+    let stream = sources.text(location.source);
+    let start = stream.get(..location.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);
     let line = stream.get(start..)?.lines().next()?.trim();
     let key = line.split_inclusive([':', '=']).next()?;
     let lines: Vec<&str> = source.text.lines().map(str::trim).collect();
-    let fitting = lines.iter().enumerate().filter_map(|(number, own)| match key {
-        // A variable has its value in the next line, and the name of an object is hardly ever what is wrong with it.
-        "- name:" if *own == line => lines.get(number + 1),
+    let matching = lines.iter().enumerate().filter_map(|(index, candidate)| match key {
+        // An env var has its value on the next line. An object's name is rarely the cause of a finding.
+        "- name:" if *candidate == line => lines.get(index + 1),
         "- name:" | "name:" => None,
-        _ => own.starts_with(key).then_some(own),
+        _ => candidate.starts_with(key).then_some(candidate),
     });
-    let named: BTreeSet<String> = fitting.map(|line| named_values(line)).collect();
-    named.first().filter(|only| named.len() == 1 && !only.is_empty()).cloned()
+    let referenced: BTreeSet<String> = matching.map(|line| referenced_values(line)).collect();
+    referenced.first().filter(|only| referenced.len() == 1 && !only.is_empty()).cloned()
 }
 
-/// Returns the values that a line of a template names, as `--set` takes them.
-fn named_values(line: &str) -> String {
-    let is_part = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '.' | '_');
-    let paths = line.split(".Values.").skip(1).filter_map(|rest| rest.split(|letter| !is_part(letter)).next());
+/// Returns the values that a template line refers to, as `--set` paths.
+fn referenced_values(line: &str) -> String {
+    let is_path_char = |ch: char| ch.is_ascii_alphanumeric() || matches!(ch, '.' | '_');
+    let paths = line.split(".Values.").skip(1).filter_map(|rest| rest.split(|ch| !is_path_char(ch)).next());
     paths.map(|path| format!("`{path}`")).collect::<Vec<_>>().join(", ")
 }

@@ -1,4 +1,4 @@
-//! Values in, and perhaps a live Corefile; what the cluster DNS must have to answer the names of the cluster out.
+//! The CoreDNS configuration that resolves the names of a cluster, printed alone or merged into a live Corefile.
 
 use crate::clients::coredns::merge::{self, Job};
 use crate::clients::coredns::{self, Strategy, remarks};
@@ -7,17 +7,17 @@ use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostics, Report};
 use crate::i18n::Language;
 
-/// A Corefile, or a stream of manifests that holds one, after the merge.
+/// The merged Corefile, or the manifests that contain it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MergedCorefile {
-    /// The text.
+    /// The merged text.
     pub text: String,
-    /// What a person compares, before and after: the text, or where it holds the Corefile on one line, the Corefile.
+    /// The old and new text for a diff.
+    /// If the manifest has the Corefile as a quoted string, this is the Corefile alone.
     pub compared: (String, String),
 }
 
-/// Returns the lines that make CoreDNS answer the names of a cluster, with comments; without a strategy it is that of the
-/// values.
+/// Returns the commented Corefile lines that resolve the names of a cluster. `strategy` defaults to that of the values.
 ///
 /// # Diagnostics
 /// Those of [`coredns::printed`] and [`remarks::with_node_local`].
@@ -28,33 +28,34 @@ pub fn coredns(cluster: &Access, strategy: Option<Strategy>, port: u16, language
         .sound()
 }
 
-/// Returns a Corefile, or a stream of manifests that holds one, with the lines of the cluster or without them; without
-/// a job they are put in as the values say.
+/// Adds or removes the lines of a cluster in a Corefile, or in manifests that contain one.
+///
+/// `job` defaults to adding them with the strategy of the values.
 ///
 /// # Diagnostics
-/// Those of [`merge::merge`]; RMQ032 for a stream without a Corefile.
+/// Those of [`merge::merge`]; RMQ032 for manifests without a Corefile.
 pub fn merge_corefile(
     cluster: &Access,
     sources: &Sources,
-    given: SourceId,
+    file: SourceId,
     job: Option<Job>,
     port: Option<u16>,
 ) -> Report<MergedCorefile> {
     let job = job.unwrap_or_else(|| Job::Put(Strategy::of_values(cluster)));
-    Report::from(merge::live(given, sources.text(given))).and_then(|live| {
+    Report::from(merge::live(file, sources.text(file))).and_then(|live| {
         let merged = merge::merge(cluster, &live.corefile, &live.places, job, port);
         merged.and_then(|corefile| {
-            let mut found = Diagnostics::new();
+            let mut diagnostics = Diagnostics::new();
             if let Job::Put(strategy) = job {
-                found.extend(live.managed().into_iter().collect());
-                found.extend(remarks::with_node_local(cluster, strategy));
+                diagnostics.extend(live.managed().into_iter().collect());
+                diagnostics.extend(remarks::with_node_local(cluster, strategy));
             }
-            Report::from(compared(&live, corefile)).after(found)
+            Report::from(merge_result(&live, corefile)).after(diagnostics)
         })
     })
 }
 
-fn compared(live: &merge::Live<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
+fn merge_result(live: &merge::Live<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
     let (before, text) = (live.with(&live.corefile)?, live.with(&corefile)?);
     let compared = if live.is_quoted() { (live.corefile.clone(), corefile) } else { (before, text.clone()) };
     Ok(MergedCorefile { text, compared })

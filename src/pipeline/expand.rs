@@ -1,53 +1,67 @@
-//! `expand`: a `RocketMQCluster` document becomes the objects of the cluster.
+//! Expands a `RocketMQCluster` document into the objects of the cluster.
 
 use std::collections::BTreeSet;
 
 use crate::cluster::RequestedRelease;
-use crate::diagnostic::source::Sources;
+use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin};
 use crate::render::{MARK, Rendered, SOURCE};
 use crate::values::{self, Input};
 use crate::yaml::write;
 
-/// The kind of the document by which a chart says that it needs the post-renderer: its name is the message.
+/// The kind of the placeholder that makes a chart fail without the post-renderer. The name serves as the error message.
 pub const SENTINEL: &str = "InstallWithRmqPostRenderer";
 /// Helm runs an object with this annotation on `helm test` only.
 const HOOK: &str = "helm.sh/hook";
-/// What makes a test of the smoke test, as in our chart: its Job is gone when it has succeeded, or when the next begins.
-const TEST: [(&str, &str); 2] = [(HOOK, "test"), ("helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded")];
+/// The annotations that make the smoke test a Helm test hook, as in the `rmq` chart. Helm deletes the Job after it
+/// succeeds, or before the next run.
+const TEST_HOOK_ANNOTATIONS: [(&str, &str); 2] =
+    [(HOOK, "test"), ("helm.sh/hook-delete-policy", "before-hook-creation,hook-succeeded")];
 
-/// What a document of our own API group is.
+/// A resource in the API group of `rmq`.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum OwnObject {
-    /// A cluster.
+pub(super) enum RmqResource {
+    /// A `RocketMQCluster`.
     Cluster,
-    /// The document that is there to be taken out.
+    /// The [`SENTINEL`] placeholder, which the post-renderer removes.
     Sentinel,
 }
 
-/// Returns what an object is to us; nothing for the objects of others.
+/// Returns which `rmq` resource an object is; `None` for an object of another API group.
 ///
 /// # Diagnostics
 ///
-/// `WRONG_KIND` for another kind or version of our own group, which no API server knows either.
-pub(super) fn own(object: &Object<'_>) -> Result<Option<OwnObject>, Diagnostics> {
+/// `WRONG_KIND` for an unknown kind or version in the API group of `rmq`. The API server would reject it too.
+pub(super) fn classify(object: &Object<'_>) -> Result<Option<RmqResource>, Diagnostics> {
     let Identity { api_version, kind, .. } = &object.identity;
-    if object.identity.group() != group() {
+    if object.identity.group() != api_group() {
         return Ok(None);
     }
     match (api_version.as_str(), kind.as_str()) {
-        (values::API_VERSION, values::KIND) => Ok(Some(OwnObject::Cluster)),
-        (values::API_VERSION, SENTINEL) => Ok(Some(OwnObject::Sentinel)),
-        _ => Err(stranger(object).into()),
+        (values::API_VERSION, values::KIND) => Ok(Some(RmqResource::Cluster)),
+        (values::API_VERSION, SENTINEL) => Ok(Some(RmqResource::Sentinel)),
+        _ => Err(unknown_kind_error(object).into()),
     }
 }
 
-fn group() -> &'static str {
+/// Returns the documents that can contain a `RocketMQCluster`. This searches the text, without parsing it.
+pub(super) fn candidate_documents(sources: &Sources, file: SourceId) -> Vec<Document<'_>> {
+    let mut documents = documents::split(file, sources.text(file)).unwrap_or_default();
+    documents.retain(|document| document.content().contains(values::KIND));
+    documents
+}
+
+/// Returns a document as an input for [`values::load`].
+pub(super) fn document_input(document: &Document<'_>) -> Input {
+    Input::Document { source: document.source, span: document.location().span }
+}
+
+fn api_group() -> &'static str {
     values::API_VERSION.split('/').next().unwrap_or_default()
 }
 
-fn stranger(object: &Object<'_>) -> Diagnostic {
+fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
     let Identity { api_version, kind, .. } = &object.identity;
     if kind.is_empty() {
         let message = say!("an object of `{}` has no `kind`", api_version.escape_debug());
@@ -58,7 +72,7 @@ fn stranger(object: &Object<'_>) -> Diagnostic {
     let is_kind = [values::KIND, SENTINEL].contains(&kind.as_str());
     let field = if is_kind { "apiVersion" } else { "kind" };
     let help = match nearest(kind, [values::KIND]) {
-        Some(near) if !is_kind => say!("did you mean `{}`?", near),
+        Some(suggestion) if !is_kind => say!("did you mean `{}`?", suggestion),
         _ => say!("write `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
     };
     let message = say!("`rmq` knows no `{}` of `{}`", kind.escape_debug(), api_version.escape_debug());
@@ -66,35 +80,35 @@ fn stranger(object: &Object<'_>) -> Diagnostic {
     Diagnostic::error(code::WRONG_KIND, message).at(location).path(field).help(help)
 }
 
-/// What a cluster becomes.
+/// The result of expanding a cluster.
 #[derive(Default)]
-pub(super) struct Made {
+pub(super) struct Expanded {
     pub(super) objects: Vec<Rendered>,
     /// The node ports of its Services, each with the field that sets it.
     pub(super) node_ports: Vec<(u16, String)>,
 }
 
-/// Renders the cluster of a document; `test_hook` adds the smoke test as a hook of Helm.
-pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease, test_hook: bool) -> Report<Made> {
+/// Renders the cluster of a document. `test_hook` adds the smoke test as a Helm hook.
+pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease, test_hook: bool) -> Report<Expanded> {
     let Report { value, mut diagnostics } = super::cluster(sources, &[input], release);
     let Some(mut cluster) = value else { return Report { value: None, diagnostics } };
-    let mut take = |report: Report<Vec<Rendered>>| {
+    let mut unwrap_report = |report: Report<Vec<Rendered>>| {
         diagnostics.extend(report.diagnostics);
         report.value
     };
-    let mut rendered = take(super::selected(&cluster, &[]));
+    let mut rendered = unwrap_report(super::render_selected(&cluster, &[]));
     if test_hook {
-        cluster.annotations.extend(TEST.map(|(key, value)| (key.to_owned(), value.to_owned())));
-        let hook = take(super::selected(&cluster, &["smoke-test".to_owned()]));
+        cluster.annotations.extend(TEST_HOOK_ANNOTATIONS.map(|(key, value)| (key.to_owned(), value.to_owned())));
+        let hook = unwrap_report(super::render_selected(&cluster, &["smoke-test".to_owned()]));
         rendered = rendered.zip(hook).map(|(rendered, hook)| [rendered, hook].concat());
     }
     diagnostics.sort();
     let node_ports = crate::cluster::node_ports::taken(&cluster);
-    Report { value: rendered.map(|objects| Made { objects, node_ports }), diagnostics }
+    Report { value: rendered.map(|objects| Expanded { objects, node_ports }), diagnostics }
 }
 
-/// Returns the objects as documents that Helm takes for those of the template.
-pub(super) fn text(document: &Document<'_>, origin: &Origin, objects: &[Rendered]) -> String {
+/// Serializes the objects so that Helm attributes them to the template of the `RocketMQCluster` document.
+pub(super) fn to_documents(document: &Document<'_>, origin: &Origin, objects: &[Rendered]) -> String {
     let text = objects
         .iter()
         .flat_map(|object| match origin {
@@ -114,16 +128,16 @@ fn is_test_hook(object: &Object<'_>) -> bool {
     hooks.is_some_and(|hooks| hooks.split(',').any(|hook| hook.trim() == "test"))
 }
 
-/// Returns what the report tells of rendered objects.
+/// Returns the objects as `KIND/NAME`, for the report.
 pub(super) fn names(rendered: &[Rendered]) -> Vec<String> {
     rendered.iter().map(|object| format!("{}/{}", object.kind, object.name)).collect()
 }
 
-/// Returns the charts that bring a test of their own.
+/// Returns the charts that already have a test hook.
 pub(super) fn charts_with_test_hooks(documents: &[Document<'_>]) -> BTreeSet<String> {
-    let text = |document: &Document<'_>| document.content().contains("helm.sh/hook");
+    let mentions_hook = |document: &Document<'_>| document.content().contains("helm.sh/hook");
     let mut charts = BTreeSet::new();
-    for document in documents.iter().filter(|document| text(document)) {
+    for document in documents.iter().filter(|document| mentions_hook(document)) {
         let Ok(node) = document.read() else { continue };
         if documents::objects(&node).iter().any(is_test_hook) {
             charts.extend(Origin::of(document, &node).chart().map(str::to_owned));

@@ -1,6 +1,6 @@
 //! Rendered objects that are too large for the API server or for etcd.
 
-use super::patched;
+use super::patch;
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::render::Rendered;
@@ -9,7 +9,7 @@ use crate::yaml::{Node, Value};
 /// The default of etcd's `--max-request-bytes`.
 const ETCD_LIMIT: usize = 3 << 19;
 
-/// What the API server accepts as the data of one ConfigMap.
+/// The API server's limit for the data of one ConfigMap.
 const CONFIG_MAP_LIMIT: usize = 1 << 20;
 
 /// Checks the objects after their patches.
@@ -21,13 +21,13 @@ pub(super) fn check(objects: &[Rendered]) -> Diagnostics {
 }
 
 fn finding(object: &Rendered) -> Option<Diagnostic> {
-    let (tree, name) = (patched::read(&object.text)?, format!("{}/{}", object.kind, object.name));
+    let (tree, name) = (patch::read(&object.text)?, format!("{}/{}", object.kind, object.name));
     let data = tree.get("data").and_then(Node::as_mapping).filter(|_| object.kind == "ConfigMap");
     let (size, limit) = match data {
         Some(data) => (data.iter().filter_map(|entry| entry.value.as_str()).map(str::len).sum(), CONFIG_MAP_LIMIT),
         None => (stored_size(&tree), ETCD_LIMIT),
     };
-    let found = if size > limit {
+    let diagnostic = if size > limit {
         let message =
             say!("`{}` is too large to be stored: it has at least {} bytes, and the limit is {}", name, size, limit);
         Diagnostic::error(code::CONFIG_TOO_LARGE, message)
@@ -42,7 +42,7 @@ fn finding(object: &Rendered) -> Option<Diagnostic> {
     } else {
         return None;
     };
-    Some(found.help(if object.component.role() == Some(Role::Topics) {
+    Some(diagnostic.help(if object.component.role() == Some(Role::Topics) {
         "declare fewer topics and consumer groups, and create the others with `mqadmin`"
     } else {
         "move large values out of this object, for example into a volume"

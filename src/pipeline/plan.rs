@@ -1,6 +1,6 @@
-//! `plan`: turns both descriptions of a cluster into manifests, and compares them.
+//! `plan`: converts the old and the new input to manifests, and compares them.
 
-use super::described::manifests;
+use super::input_kind::manifest_files;
 use crate::analysis::plan::{self, Assessment, Plan, Side};
 use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::source::{SourceId, Sources};
@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node};
 /// Returns the effects of a change from one description of a cluster to another: values, or manifests of any chart.
 ///
 /// # Diagnostics
-/// Those of [`super::render()`] for values; RMQ064 when the two have nothing in common.
+/// Those of [`super::render()`] for values; RMQ064 if the inputs describe different clusters.
 pub fn plan(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Report<Plan> {
     assess(sources, old, new, release).map(|assessment| assessment.plan)
 }
@@ -33,7 +33,8 @@ enum Manifests {
 }
 
 fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Assessment, Diagnostics> {
-    let stream = |input: &Input| manifests(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
+    let stream =
+        |input: &Input| manifest_files(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
     let (before, after) = (stream(old)?, stream(new)?);
     // Values rarely name their cluster and namespace, but the manifests on the other side do.
     let deployed = before.xor(after).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
@@ -81,12 +82,13 @@ fn render(
     Ok(Manifests::Rendered(rendered.add("", text)))
 }
 
-/// Returns the name and namespace of the cluster in a stream that fits the request. Of several, the default name wins.
+/// Returns the name and namespace of the cluster in a file that matches the request. Of several, the default name wins.
 ///
 /// A cluster is recognised by the name of its first broker group, because Helm overwrites the label `managed-by`.
 fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease) -> Option<RequestedRelease> {
     let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
-    let fits = |wanted: &Option<String>, found: &Option<String>| wanted.is_none() || wanted == found;
+    let matches_request =
+        |requested: &Option<String>, actual: &Option<String>| requested.is_none() || requested == actual;
     let mut first = None;
     for document in documents::split(file, sources.text(file))
         .ok()?
@@ -105,7 +107,9 @@ fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease)
                 namespace: object.identity.namespace,
                 helm_namespace: None,
             };
-            if name.is_some() && fits(&requested.name, &release.name) && fits(&requested.namespace, &release.namespace)
+            if name.is_some()
+                && matches_request(&requested.name, &release.name)
+                && matches_request(&requested.namespace, &release.namespace)
             {
                 if name == Some(RequestedRelease::DEFAULT_NAME) {
                     return Some(release);

@@ -1,96 +1,94 @@
-//! Manifests of anyone, as whoever draws them wants them: what runs, who comes in, and what is wrong where.
+//! The data for a diagram of third-party manifests: the components, the endpoints, and the findings of each workload.
 
-use super::lint::{Seen, judged};
+use super::lint::lint_loaded;
 use crate::analysis::connectivity;
-use crate::analysis::discovery::{ConfigText, FileId, Found, Place};
+use crate::analysis::discovery::{ConfigText, FileId, Found, Place, Workload};
+use crate::analysis::load::{Loaded, load};
 use crate::cluster::Role;
 use crate::cluster::model::{Fault, Model};
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report, code};
-use crate::k8s::documents;
-use crate::yaml::Node;
+use crate::k8s::documents::{self, Document, Object};
 
-/// What manifests tell of a cluster.
+/// An overview of the cluster in manifests.
 #[derive(Clone, Debug)]
 pub struct Survey {
-    /// What runs.
+    /// The components of the cluster.
     pub model: Model,
-    /// How clients come in, where the manifests tell.
+    /// The endpoints for clients, if the manifests determine them.
     pub access: Option<Access>,
-    /// What is wrong, each with the workloads that it hurts.
+    /// The lint findings, each with the workloads that it affects.
     pub faults: Vec<Fault>,
 }
 
-/// Looks at manifests as [`lint`](super::lint()) does, and says what they describe.
+/// Checks manifests as [`lint`](super::lint()) does, and returns an overview of their cluster.
 ///
 /// # Diagnostics
-/// `NOT_THERE` without any RocketMQ.
+/// `NOT_THERE` if the manifests contain no RocketMQ component.
 pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
-    let seen = judged(sources, files);
-    if seen.found.parts.is_empty() {
+    let mut loaded = load(sources, files);
+    let findings = lint_loaded(sources, &mut loaded).findings;
+    if loaded.inventory.parts.is_empty() {
         let message = "these manifests have no RocketMQ";
         return Report::failed(Diagnostic::error(code::NOT_THERE, message));
     }
-    let model = Model::of_manifests(&seen.found, sources);
-    let access = entrances(&seen.found, &model, &seen.texts.trees);
-    let faults = seen.done.findings.iter().map(|finding| Fault {
-        line: finding.location.map_or(1, |place| line(sources, place)),
-        workloads: finding.location.map(|place| owners(&seen, place)).unwrap_or_default(),
+    let model = Model::of_manifests(&loaded.inventory, sources);
+    let access = client_access(&loaded, &model);
+    let faults = findings.iter().map(|finding| Fault {
+        line: finding.location.map_or(1, |location| line_number(sources, location)),
+        workloads: finding.location.map(|location| affected_workloads(&loaded, location)).unwrap_or_default(),
         finding: finding.clone(),
     });
-    let faults = faults.collect();
-    Report::done(Survey { model, access, faults })
+    Report::done(Survey { model, access, faults: faults.collect() })
 }
 
-fn line(sources: &Sources, place: Location) -> usize {
-    sources.get(place.source).map_or(1, |source| source.position(place.span.start).line)
+fn line_number(sources: &Sources, location: Location) -> usize {
+    sources.get(location.source).map_or(1, |source| source.position(location.span.start).line)
 }
 
-/// Who comes in is told by what brokers tell clients, and by the Services before them.
-fn entrances(found: &Found, model: &Model, trees: &[Node]) -> Option<Access> {
-    let is_told = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !found.services.is_empty();
-    if !is_told {
+/// Returns the endpoints. They follow from the addresses that brokers advertise and from the Services, so both must be
+/// known.
+fn client_access(Loaded { inventory, trees, .. }: &Loaded<'_>, model: &Model) -> Option<Access> {
+    let is_known = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !inventory.services.is_empty();
+    if !is_known {
         return None;
     }
-    let access = connectivity::access(found, trees, None)?;
-    access.endpoints.iter().any(|end| end.role == Role::Broker).then_some(access)
+    let access = connectivity::access(inventory, trees, None)?;
+    access.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker).then_some(access)
 }
 
-/// Returns the workloads that the object at a place belongs to.
-fn owners(Seen { found, texts, .. }: &Seen<'_>, place: Location) -> Vec<String> {
-    let start = place.span.range().start;
-    let is_around = |document: &documents::Document<'_>| {
-        document.source == place.source && document.span().range().contains(&start)
+/// Returns the names of the workloads that a finding at this location affects.
+fn affected_workloads(loaded: &Loaded<'_>, location: Location) -> Vec<String> {
+    let offset = location.span.range().start;
+    let in_document =
+        |document: &Document<'_>| document.source == location.source && document.span().range().contains(&offset);
+    let Some(document) = loaded.documents.iter().position(in_document) else { return Vec::new() };
+    let objects = loaded.trees.get(document).map(documents::objects).unwrap_or_default();
+    let in_object = |object: &&Object<'_>| object.node.location.is_some_and(|at| at.span.range().contains(&offset));
+    let object = match objects.as_slice() {
+        [only] => Some(only),
+        several => several.iter().find(in_object),
     };
-    let Some(number) = texts.documents.iter().position(is_around) else { return Vec::new() };
-    let objects = texts.trees.get(number).map(documents::objects).unwrap_or_default();
-    let is_in =
-        |object: &&documents::Object<'_>| object.node.location.is_some_and(|whole| whole.span.range().contains(&start));
-    let path = match objects.as_slice() {
-        [only] => Some(&only.path),
-        several => several.iter().find(is_in).map(|object| &object.path),
-    };
-    path.map(|path| workloads(found, &Place { document: number, path: path.clone() }, place)).unwrap_or_default()
+    let place = object.map(|object| Place { document, path: object.path.clone() });
+    place.map(|place| related_workloads(&loaded.inventory, &place, offset)).unwrap_or_default()
 }
 
-/// Returns the workloads that an object makes, configures or leads to; of a config file at `at`, those that read it.
-fn workloads(found: &Found, place: &Place, at: Location) -> Vec<String> {
-    let name = |workload: &crate::analysis::discovery::Workload| workload.identity.name.clone();
-    if let Some(part) = found.parts_at(place).next() {
-        return found.workload(part).map(name).into_iter().collect();
+/// Returns the names of the workloads that an object defines, configures or selects.
+///
+/// If `offset` is in a config file of a ConfigMap, only the workloads that read that file are returned.
+fn related_workloads(inventory: &Found, object: &Place, offset: usize) -> Vec<String> {
+    let name = |workload: &Workload| workload.identity.name.clone();
+    if let Some(component) = inventory.parts_at(object).next() {
+        return inventory.workload(component).map(name).into_iter().collect();
     }
-    if let Some((number, map)) = found.config_map_at(place) {
-        let has_it = |file: &ConfigText| {
-            file.text.location.is_some_and(|text| text.span.range().contains(&at.span.range().start))
-        };
-        let file = map.entries.iter().position(has_it).map(|entry| FileId { map: number, entry });
-        let readers = file.into_iter().flat_map(|file| found.readers(file));
-        let readers: Vec<String> = readers.filter_map(|part| found.workload(part)).map(name).collect();
-        return if readers.is_empty() { found.mounting(&map.identity).map(name).collect() } else { readers };
+    if let Some((index, map)) = inventory.config_map_at(object) {
+        let in_file = |file: &ConfigText| file.text.location.is_some_and(|text| text.span.range().contains(&offset));
+        let file = map.entries.iter().position(in_file).map(|entry| FileId { map: index, entry });
+        let readers = file.into_iter().flat_map(|file| inventory.readers(file));
+        let readers: Vec<String> = readers.filter_map(|component| inventory.workload(component)).map(name).collect();
+        return if readers.is_empty() { inventory.mounting(&map.identity).map(name).collect() } else { readers };
     }
-    let behind = |service| {
-        found.workloads.iter().filter(move |workload| crate::analysis::discovery::Service::selects(service, workload))
-    };
-    found.service_at(place).map(|service| behind(service).map(name).collect()).unwrap_or_default()
+    let Some(service) = inventory.service_at(object) else { return Vec::new() };
+    inventory.workloads.iter().filter(|workload| service.selects(workload)).map(name).collect()
 }

@@ -1,6 +1,6 @@
 //! The effect of a failure on a cluster that values or manifests describe.
 
-use super::described::{Described, described, one_of_several};
+use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use super::lint;
 use super::rendered::Stream;
 use crate::analysis::survival::{Assessment, Loss, Outcome, Setup};
@@ -9,7 +9,7 @@ use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, nearest, say};
 use crate::values::Input;
 
-/// Returns what comes of each loss: the inputs are values, or manifests of anyone.
+/// Returns the outcome of each failure. The inputs are values or third-party manifests.
 ///
 /// # Diagnostics
 /// Those of [`assessments`].
@@ -19,13 +19,14 @@ pub fn survival(
     release: &RequestedRelease,
     losses: &[Loss],
 ) -> Report<Vec<Outcome>> {
-    assessments(sources, inputs, release, losses).map(|all| all.iter().map(|one| one.outcome().clone()).collect())
+    assessments(sources, inputs, release, losses)
+        .map(|all| all.iter().map(|assessment| assessment.outcome().clone()).collect())
 }
 
-/// Returns the outcome of each loss, with the assumptions behind it.
+/// Returns the outcome of each failure, with its assumptions.
 ///
 /// # Diagnostics
-/// Those of [`setup`]; RMQ062 when the cluster has nothing of a name, RMQ063 when manifests do not tell enough.
+/// Those of [`setup`]; RMQ062 for an unknown node or Pod; RMQ063 if the manifests do not determine the outcome.
 pub fn assessments(
     sources: &Sources,
     inputs: &[Input],
@@ -44,13 +45,14 @@ pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) ->
     worst_setup(sources, inputs, release, Some(&Loss::OneNode))
 }
 
-/// As [`setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the loss.
+/// As [`setup`]. Of several `RocketMQCluster` objects, it returns the first that does not survive the failure.
 fn worst_setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease, loss: Option<&Loss>) -> Report<Setup> {
-    let of_values = |values: &[Input]| super::known(sources, values, release).and_then(|cluster| rendered(&cluster));
-    let clusters = match described(sources, inputs, release) {
-        Ok(Described::Values(values)) => return of_values(&values),
-        Ok(Described::Clusters(clusters)) => clusters,
-        Ok(Described::Manifests(files)) => return lint::setup(sources, &files),
+    let for_values =
+        |values: &[Input]| super::known(sources, values, release).and_then(|cluster| setup_from_rendered(&cluster));
+    let clusters = match classify_inputs(sources, inputs, release) {
+        Ok(InputKind::Values(values)) => return for_values(&values),
+        Ok(InputKind::Clusters(clusters)) => clusters,
+        Ok(InputKind::Manifests(files)) => return lint::setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
     // Invalid values rank first, and a cluster that has no node or Pod of the given names ranks last.
@@ -65,14 +67,14 @@ fn worst_setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease, 
         },
         _ => 2,
     };
-    let reports = clusters
-        .iter()
-        .map(|(identity, input)| of_values(std::slice::from_ref(input)).after(one_of_several(&clusters, identity)));
+    let reports = clusters.iter().map(|(identity, input)| {
+        for_values(std::slice::from_ref(input)).after(several_clusters_warning(&clusters, identity))
+    });
     reports.min_by_key(rank).unwrap_or_else(|| Report::failed(Diagnostics::new()))
 }
 
-fn rendered(cluster: &Cluster) -> Report<Setup> {
-    super::objects(cluster, &[]).map(|objects| {
+fn setup_from_rendered(cluster: &Cluster) -> Report<Setup> {
+    super::render_patched(cluster, &[]).map(|objects| {
         let stream = Stream::new(&objects);
         let setup = lint::setup(&stream.sources, &[stream.file]).value;
         setup.map_or_else(|| Setup::from(cluster), |setup| setup.with_values(cluster))
@@ -81,39 +83,40 @@ fn rendered(cluster: &Cluster) -> Report<Setup> {
 
 fn assess(setup: &Setup, loss: &Loss) -> Result<Assessment, Diagnostics> {
     if let Loss::Named(names) = loss
-        && let Some(name) = names.iter().find(|name| !may_be_there(setup, name))
+        && let Some(name) = names.iter().find(|name| !may_exist(setup, name))
     {
-        return Err(not_there(setup, name).into());
+        return Err(unknown_name_error(setup, name).into());
     }
     setup.assess(loss).map_err(|why| {
         Diagnostic::error(code::OUTCOME_UNKNOWN, "these manifests do not say what comes of it").note(why).into()
     })
 }
 
-/// Where the nodes have no names, any name may be one of them, but for that of one more Pod of a workload.
-fn may_be_there(setup: &Setup, name: &str) -> bool {
+/// If the cluster lists no nodes, any name may be a node, unless it is a workload's Pod with an ordinal out of range.
+fn may_exist(setup: &Setup, name: &str) -> bool {
     let model = setup.model();
     let workload =
         name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(workload, _)| workload);
-    let is_made = |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
-    setup.knows(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_made)
+    let is_workload =
+        |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
+    setup.knows(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_workload)
 }
 
-fn not_there(setup: &Setup, name: &str) -> Diagnostic {
+fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {
     let model = setup.model();
-    let shown: String = name.chars().take(80).collect();
-    let found =
-        Diagnostic::error(code::NOT_THERE, say!("the cluster has no node and no Pod `{}`", shown.escape_debug()));
+    let excerpt: String = name.chars().take(80).collect();
+    let error =
+        Diagnostic::error(code::NOT_THERE, say!("the cluster has no node and no Pod `{}`", excerpt.escape_debug()));
     let help = match nearest(name, model.names()) {
-        Some(near) => say!("did you mean `{}`?", near),
+        Some(suggestion) => say!("did you mean `{}`?", suggestion),
         None if model.nodes.is_empty() => "give the name of a Pod or of a node".into(),
         None => say!("its nodes are {}", model.nodes.join(", ")),
     };
-    found.help(help)
+    error.help(help)
 }
 
 #[cfg(test)]
-mod of_manifests;
+mod manifest_tests;
 
 #[cfg(test)]
 mod tests {
@@ -129,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn each_mode_fares_as_its_page_says() {
+    fn each_mode_has_its_documented_outcome() {
         use Messages::{Kept, Lost, Wait};
         use Reason::{HeirGone, MasterLeft, NoElection, NoHeir, NoNameServer, TakenOver, TooFewLeft, Untouched};
         let named = |names: &[&str]| Loss::Named(names.iter().map(|name| (*name).to_owned()).collect());
@@ -164,22 +167,22 @@ mod tests {
             ("mode: standalone", pod("broker-0"), Wait, NoHeir),
         ] {
             let outcome = outcome(values, &loss);
-            let [fate] = outcome.groups.as_slice() else { panic!("{values}: {outcome:?}") };
-            assert_eq!((fate.messages, fate.reason), (messages, reason), "{values} without {loss:?}");
+            let [group] = outcome.groups.as_slice() else { panic!("{values}: {outcome:?}") };
+            assert_eq!((group.messages, group.reason), (messages, reason), "{values} without {loss:?}");
         }
     }
 
     #[test]
-    fn messages_go_to_the_groups_that_are_left() {
+    fn producers_use_the_remaining_groups() {
         let lost = Loss::Named(vec!["rocketmq-broker-0".to_owned()]);
         let outcome = outcome("{mode: standalone, broker: {groups: 3}}", &lost);
         assert_eq!((outcome.sending, outcome.messages), (Sending::GoesOn, Messages::Wait));
-        let counts: Vec<usize> = outcome.groups.iter().map(|fate| fate.count).collect();
+        let counts: Vec<usize> = outcome.groups.iter().map(|group| group.count).collect();
         assert_eq!(counts, [1, 2]);
     }
 
     #[test]
-    fn who_comes_in_at_a_node_loses_it_unless_the_broker_stays_there() {
+    fn node_failure_cuts_off_node_port_clients_unless_the_broker_is_pinned() {
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
         for (more, cuts_off) in [("", true), (", broker: {persistence: {type: local}}", false)] {
             let values = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}{more}}}");
@@ -191,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_of_proxies_need_one_and_a_way_to_it() {
+    fn proxy_clients_need_a_running_proxy_and_a_reachable_endpoint() {
         use CutOff::{AtProxies, NoProxy};
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
         for (proxy, loss, expected) in [

@@ -32,7 +32,7 @@ impl Blocked {
 }
 
 /// The findings are warnings: another policy outside the input can allow the traffic.
-pub(super) fn findings(found: &Found, trees: &[Node]) -> Diagnostics {
+pub(super) fn findings(inventory: &Found, trees: &[Node]) -> Diagnostics {
     let mut policies = BTreeMap::new();
     for object in trees.iter().flat_map(documents::objects) {
         if object.identity.is_kind("networking.k8s.io", "NetworkPolicy") {
@@ -43,15 +43,18 @@ pub(super) fn findings(found: &Found, trees: &[Node]) -> Diagnostics {
     if policies.is_empty() {
         return Diagnostics::new();
     }
-    let (connections, closed) = connectivity::denied_traffic(found, trees);
+    let (connections, closed) = connectivity::denied_traffic(inventory, trees);
     for connection in connections.iter().filter(|connection| connection.is_certain) {
         if let Some(blocked) = policies.get_mut(&connection.policy.key()) {
             blocked.add(connection.port, describe(connection));
         }
     }
-    for one in closed {
-        if let Some(blocked) = policies.get_mut(&one.policy.key()) {
-            blocked.add(one.port, say!("no client can reach the {} on port {}", one.role.word(), one.port));
+    for closed_port in closed {
+        if let Some(blocked) = policies.get_mut(&closed_port.policy.key()) {
+            blocked.add(
+                closed_port.port,
+                say!("no client can reach the {} on port {}", closed_port.role.word(), closed_port.port),
+            );
         }
     }
     policies.into_values().filter(|blocked| !blocked.ports.is_empty()).map(finding).collect()

@@ -1,15 +1,14 @@
-//! The ports that manifests and `RocketMQCluster` documents claim on nodes: node ports, host ports and the host network.
+//! The ports that manifests and `RocketMQCluster` documents claim on nodes: node ports, host ports and the host
+//! network.
 
 use std::collections::BTreeMap;
 
 use crate::analysis::connectivity;
-use crate::analysis::discovery::{Finder, Found, Nodes, Part, Workload, is_rendered};
+use crate::analysis::discovery::{Found, Nodes, Part, Workload, is_rendered};
 use crate::cluster::{RequestedRelease, Role};
 use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::documents::{self, Document, Identity};
-use crate::pipeline::rendered::Stream;
-use crate::pipeline::{self, expand};
-use crate::values::Input;
+use crate::pipeline::{self, expand, rendered};
 use crate::yaml::{FieldPath, Node, write};
 
 /// One port that a Service or a workload claims.
@@ -21,7 +20,7 @@ pub(super) struct Claim {
     /// What a finding names: the object, or the `RocketMQCluster` document that renders it.
     pub(super) owner: Identity,
     pub(super) location: Option<Location>,
-    /// Equal for the objects of one RocketMQ cluster; `None` for a Service of another application.
+    /// The same key for all objects of one RocketMQ cluster; `None` for a Service of another application.
     pub(super) cluster: Option<String>,
     /// The index of the workload in the manifests.
     pub(super) workload: Option<usize>,
@@ -39,31 +38,29 @@ pub(super) enum Placement {
 }
 
 /// Returns the claims of the manifests, and then those of the `RocketMQCluster` documents among them.
-pub(super) fn all(sources: &Sources, found: &Found, documents: &[Document<'_>], trees: &[Node]) -> Vec<Claim> {
-    let mut claims = of_manifests(found, trees);
-    let is_cluster = |object: &documents::Object<'_>| expand::own(object) == Ok(Some(expand::OwnObject::Cluster));
+pub(super) fn collect(sources: &Sources, inventory: &Found, documents: &[Document<'_>], trees: &[Node]) -> Vec<Claim> {
+    let mut claims = manifest_claims(inventory, trees);
+    let is_cluster =
+        |object: &documents::Object<'_>| expand::classify(object) == Ok(Some(expand::RmqResource::Cluster));
     let clusters = documents.iter().zip(trees).filter(|(_, tree)| documents::objects(tree).iter().any(is_cluster));
     let clusters: Vec<_> = clusters.collect();
     if clusters.len() > 1 || !claims.is_empty() {
-        claims
-            .extend(clusters.into_iter().filter_map(|(document, tree)| of_cluster(sources, document, tree)).flatten());
+        claims.extend(
+            clusters
+                .into_iter()
+                .filter_map(|(document, tree)| cluster_document_claims(sources, document, tree))
+                .flatten(),
+        );
     }
     claims
 }
 
-fn of_cluster(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<Claim>> {
-    let input = Input::Document { source: document.source, span: document.location().span };
-    let stream = Stream::new(&pipeline::render(sources, &[input], &RequestedRelease::default(), &[]).value?.objects);
-    let (mut finder, mut trees) = (Finder::default(), Vec::new());
-    for rendered in documents::split(stream.file, stream.sources.text(stream.file)).ok()? {
-        let tree = rendered.read().ok()?;
-        finder.look(trees.len(), &rendered, &tree);
-        trees.push(tree);
-    }
-    let found = finder.finish(&mut |number| trees.get(number).cloned());
+fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<Claim>> {
+    let manifests = pipeline::render(sources, &[expand::document_input(document)], &RequestedRelease::default(), &[]);
+    let (inventory, trees) = rendered::discover(&manifests.value?.objects);
     let owner = Identity::of(tree);
     let location = tree.at(&FieldPath::from(["metadata", "name"])).unwrap_or(tree).location;
-    let moved = |claim: Claim| Claim {
+    let relocate = |claim: Claim| Claim {
         object: Identity { namespace: owner.namespace.clone(), ..claim.object },
         owner: owner.clone(),
         location,
@@ -71,26 +68,26 @@ fn of_cluster(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option
         workload: None,
         ..claim
     };
-    Some(of_manifests(&found, &trees).into_iter().map(moved).collect())
+    Some(manifest_claims(&inventory, &trees).into_iter().map(relocate).collect())
 }
 
 fn release_key(namespace: Option<&str>, name: &str) -> String {
     format!("{}/{name}", namespace.unwrap_or("default"))
 }
 
-fn of_manifests(found: &Found, trees: &[Node]) -> Vec<Claim> {
-    let uses_node = |part: &Part| {
-        found.workload(part).is_some_and(|workload| workload.is_on_host_network)
-            || part.container.as_ref().is_some_and(|container| !container.host_ports.is_empty())
+fn manifest_claims(inventory: &Found, trees: &[Node]) -> Vec<Claim> {
+    let uses_node = |component: &Part| {
+        inventory.workload(component).is_some_and(|workload| workload.is_on_host_network)
+            || component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty())
     };
-    if found.node_ports.is_empty() && !found.parts.iter().any(uses_node) {
+    if inventory.node_ports.is_empty() && !inventory.parts.iter().any(uses_node) {
         return Vec::new();
     }
-    let (clusters, mut claims, mut selecting) = (cluster_keys(found, trees), Vec::new(), BTreeMap::new());
-    for (workload, cluster) in found.workloads.iter().zip(&clusters) {
-        selecting.extend(found.services_of(workload).map(|service| (&service.place, cluster)));
+    let (clusters, mut claims, mut selecting) = (cluster_keys(inventory, trees), Vec::new(), BTreeMap::new());
+    for (workload, cluster) in inventory.workloads.iter().zip(&clusters) {
+        selecting.extend(inventory.services_of(workload).map(|service| (&service.place, cluster)));
     }
-    for service in &found.services {
+    for service in &inventory.services {
         let ports = service.ports.iter().filter_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
         claims.extend(ports.map(|port| Claim {
             port: port.value,
@@ -102,39 +99,39 @@ fn of_manifests(found: &Found, trees: &[Node]) -> Vec<Claim> {
             workload: None,
         }));
     }
-    for part in found.parts.iter().filter(|part| uses_node(part)) {
-        let Some(workload) = found.workload(part) else { continue };
-        let unpinned = unpinned_placement(workload, part, trees);
+    for component in inventory.parts.iter().filter(|component| uses_node(component)) {
+        let Some(workload) = inventory.workload(component) else { continue };
+        let unpinned = unpinned_placement(workload, component, trees);
         for ordinal in 0..if workload.is_stateful() { workload.pods() } else { workload.pods().min(1) } {
-            let node = found.node_of(workload, ordinal);
-            claims.extend(host_ports(found, workload, part, ordinal).into_iter().map(|port| Claim {
+            let node = inventory.node_of(workload, ordinal);
+            claims.extend(host_ports(inventory, workload, component, ordinal).into_iter().map(|port| Claim {
                 port,
                 placement: node.map_or_else(|| unpinned.clone(), |node| Placement::Node(node.to_owned())),
                 object: workload.identity.clone(),
                 owner: workload.identity.clone(),
                 location: workload.location,
-                cluster: clusters.get(part.workload).cloned(),
-                workload: Some(part.workload),
+                cluster: clusters.get(component.workload).cloned(),
+                workload: Some(component.workload),
             }));
         }
     }
     claims
 }
 
-fn host_ports(found: &Found, workload: &Workload, part: &Part, ordinal: u32) -> Vec<u16> {
-    let Some(container) = &part.container else { return Vec::new() };
+fn host_ports(inventory: &Found, workload: &Workload, component: &Part, ordinal: u32) -> Vec<u16> {
+    let Some(container) = &component.container else { return Vec::new() };
     if !workload.is_on_host_network {
         return container.host_ports.iter().map(|(_, on_host)| *on_host).collect();
     }
-    match found.listens(part, ordinal) {
+    match inventory.listens(component, ordinal) {
         Some(listeners) => listeners.into_iter().map(|(_, port)| port).collect(),
         None => container.ports.iter().map(|(_, port)| port.value).collect(),
     }
 }
 
-fn unpinned_placement(workload: &Workload, part: &Part, trees: &[Node]) -> Placement {
+fn unpinned_placement(workload: &Workload, component: &Part, trees: &[Node]) -> Placement {
     let constraints = || {
-        let mut path = part.container.as_ref()?.path.clone();
+        let mut path = component.container.as_ref()?.path.clone();
         path.pop().and(path.pop())?;
         let pod = trees.get(workload.place.document)?.at(&workload.place.path)?.at(&path)?;
         let fields = [pod.get("nodeSelector"), pod.at(&FieldPath::from(["affinity", "nodeAffinity"]))];
@@ -144,24 +141,25 @@ fn unpinned_placement(workload: &Workload, part: &Part, trees: &[Node]) -> Place
 }
 
 /// Returns the cluster of each workload: by its release, by the name servers that it uses, or by its cluster name.
-fn cluster_keys(found: &Found, trees: &[Node]) -> Vec<String> {
+fn cluster_keys(inventory: &Found, trees: &[Node]) -> Vec<String> {
     let mut connected = BTreeMap::new();
-    for (number, workloads) in connectivity::clusters(found, trees).into_iter().enumerate() {
+    for (number, workloads) in connectivity::clusters(inventory, trees).into_iter().enumerate() {
         connected.extend(workloads.into_iter().map(|index| (index, number)));
     }
     let key = |(index, workload): (usize, &Workload)| {
         let namespace = workload.identity.namespace.as_deref();
         let object = trees.get(workload.place.document).and_then(|tree| tree.at(&workload.place.path));
         let release = workload.labels.get("app.kubernetes.io/instance").filter(|_| object.is_some_and(is_rendered));
-        let mut brokers = found.parts_of(workload).filter(|part| part.role == Role::Broker);
+        let mut brokers = inventory.parts_of(workload).filter(|component| component.role == Role::Broker);
         match (release, connected.get(&index)) {
             (Some(release), _) => release_key(namespace, release),
             (None, Some(number)) => number.to_string(),
             (None, None) => {
-                let name = brokers.find_map(|part| found.setting(*part.likely_files().first()?, "brokerClusterName"));
+                let name = brokers
+                    .find_map(|component| inventory.setting(*component.likely_files().first()?, "brokerClusterName"));
                 format!("{namespace:?} {name:?}")
             }
         }
     };
-    found.workloads.iter().enumerate().map(key).collect()
+    inventory.workloads.iter().enumerate().map(key).collect()
 }

@@ -14,26 +14,26 @@ const MAX_LISTED: usize = 8;
 /// A claim is compared with at most this many earlier claims of its port and placement, which keeps the check linear.
 const MAX_COMPARED: usize = 8;
 
-/// Returns one finding for each pair of clusters, unless `known` already reports the clash.
-pub(super) fn findings(found: &Found, claims: &[Claim], known: &Diagnostics) -> Diagnostics {
+/// Returns one finding for each pair of clusters, unless `existing` already reports the clash.
+pub(super) fn findings(inventory: &Found, claims: &[Claim], existing: &Diagnostics) -> Diagnostics {
     let [_, node_port_clash] = checks::REFUSED_NODE_PORTS;
     let mut reported = BTreeSet::new();
-    for finding in known.iter().filter(|finding| checks::REFUSED_NODE_PORTS.contains(&finding.code)) {
+    for finding in existing.iter().filter(|finding| checks::REFUSED_NODE_PORTS.contains(&finding.code)) {
         let labels = finding.labels.iter().map(|label| Some(label.location));
         reported.extend(labels.chain([finding.location]));
     }
-    // The claims of each port: by placement, and under `None` all of them.
+    // The earlier claims by port and placement. The placement `None` lists all claims of a port.
     let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&Claim>> = BTreeMap::new();
     let mut clashes: BTreeMap<String, (&Claim, &Claim, BTreeSet<u16>)> = BTreeMap::new();
     for claim in claims {
         let is_anywhere = matches!(claim.placement, Placement::Service | Placement::AnyNode);
         let overlapping = [&claim.placement, &Placement::Service, &Placement::AnyNode].map(Some);
         let lists = overlapping.into_iter().chain(is_anywhere.then_some(None));
-        let mut others = lists.filter_map(|placement| earlier.get(&(claim.port, placement))).flatten();
+        let mut candidates = lists.filter_map(|placement| earlier.get(&(claim.port, placement))).flatten();
         let is_reported = claim.owner == claim.object && reported.contains(&claim.location);
-        if let Some(other) = others.find(|other| !is_reported && is_clash(found, claim, other)) {
-            let [own, others] = [claim, other].map(|one| one.cluster.clone().unwrap_or_else(|| one.owner.key()));
-            let key = format!("{own}\n{others}\n{}", are_services(claim, other));
+        if let Some(other) = candidates.find(|other| !is_reported && is_clash(inventory, claim, other)) {
+            let [ours, theirs] = [claim, other].map(|claim| claim.cluster.clone().unwrap_or_else(|| claim.owner.key()));
+            let key = format!("{ours}\n{theirs}\n{}", are_services(claim, other));
             clashes.entry(key).or_insert_with(|| (claim, other, BTreeSet::new())).2.insert(claim.port);
         }
         for placement in [Some(&claim.placement), None] {
@@ -46,7 +46,7 @@ pub(super) fn findings(found: &Found, claims: &[Claim], known: &Diagnostics) -> 
     let finding = |(claim, other, ports): (&Claim, &Claim, BTreeSet<u16>)| {
         let mut listed: Vec<String> = ports.iter().take(MAX_LISTED).map(u16::to_string).collect();
         listed.extend((ports.len() > MAX_LISTED).then(|| "…".to_owned()));
-        let found = if are_services(claim, other) {
+        let diagnostic = if are_services(claim, other) {
             // Separate files can be meant for separate Kubernetes clusters.
             let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
             let message = say!("the API server rejects node ports that are already in use: {}", listed.join(", "));
@@ -59,30 +59,35 @@ pub(super) fn findings(found: &Found, claims: &[Claim], known: &Diagnostics) -> 
             );
             Diagnostic::warning(HOST_PORT_CLASH, message).help("choose other ports or other nodes for one of the two")
         };
-        found.at(claim.location).label(other.location, say!("first used by {}", other.owner))
+        diagnostic.at(claim.location).label(other.location, say!("first used by {}", other.owner))
     };
     clashes.into_values().map(finding).collect()
 }
 
-fn are_services(one: &Claim, other: &Claim) -> bool {
-    one.placement == Placement::Service && other.placement == Placement::Service
+fn are_services(claim: &Claim, other: &Claim) -> bool {
+    claim.placement == Placement::Service && other.placement == Placement::Service
 }
 
-fn is_clash(found: &Found, one: &Claim, other: &Claim) -> bool {
-    let namespaces = one.object.namespace.as_ref().zip(other.object.namespace.as_ref());
-    let is_same_namespace = namespaces.is_none_or(|(own, others)| own == others);
+fn is_clash(inventory: &Found, claim: &Claim, other: &Claim) -> bool {
+    let namespaces = claim.object.namespace.as_ref().zip(other.object.namespace.as_ref());
+    let is_same_namespace = namespaces.is_none_or(|(ours, theirs)| ours == theirs);
     // An object can be in the input twice, such as in a `RocketMQCluster` document and in the output of `rmq render`.
     let is_same_object =
-        is_same_namespace && (&one.object.kind, &one.object.name) == (&other.object.kind, &other.object.name);
-    if is_same_object || (one.cluster.is_none() && other.cluster.is_none()) {
+        is_same_namespace && (&claim.object.kind, &claim.object.name) == (&other.object.kind, &other.object.name);
+    if is_same_object || (claim.cluster.is_none() && other.cluster.is_none()) {
         return false;
     }
-    if are_services(one, other) || (matches!(one.placement, Placement::Node(_)) && one.placement == other.placement) {
+    if are_services(claim, other)
+        || (matches!(claim.placement, Placement::Node(_)) && claim.placement == other.placement)
+    {
         return true;
     }
-    let repels = |from: &Workload, to: &Workload| from.apart.iter().any(|selector| selector.matches(&to.labels));
-    let [own, others] = [one, other].map(|claim| found.workloads.get(claim.workload?));
-    let are_apart = own.zip(others).is_some_and(|(own, others)| repels(own, others) || repels(others, own));
+    let has_anti_affinity =
+        |from: &Workload, to: &Workload| from.apart.iter().any(|selector| selector.matches(&to.labels));
+    let [ours, theirs] = [claim, other].map(|claim| inventory.workloads.get(claim.workload?));
+    let on_distinct_nodes = ours
+        .zip(theirs)
+        .is_some_and(|(ours, theirs)| has_anti_affinity(ours, theirs) || has_anti_affinity(theirs, ours));
     // The replicas of one cluster are expected to use the same ports on different nodes.
-    one.cluster != other.cluster && !(is_same_namespace && are_apart)
+    claim.cluster != other.cluster && !(is_same_namespace && on_distinct_nodes)
 }

@@ -1,4 +1,4 @@
-//! What passes make of one document.
+//! Applies the passes to one document.
 
 use std::collections::BTreeMap;
 
@@ -8,39 +8,39 @@ use crate::post_render::{self, Added, Context, Left, Pass, Plan, Planned};
 use crate::yaml::edit::{CannotEdit, Change};
 use crate::yaml::{FieldPath, Node, write};
 
-/// An object that passes looked at.
+/// An object that a pass changed or explicitly skipped.
 #[derive(Clone, Debug)]
 pub struct Changed {
     /// The object.
     pub identity: Identity,
-    /// Where its document came from.
+    /// The source of its document.
     pub origin: Origin,
-    /// What was changed.
+    /// The changes.
     pub changes: Vec<Planned>,
-    /// What was put beside it.
+    /// The objects that were added after it.
     pub added: Vec<Added>,
-    /// What was left alone.
+    /// What the passes skipped, with the reasons.
     pub left: Vec<Left>,
-    /// Why its document was written anew instead of in place, if it was.
+    /// Why its document was reserialized instead of edited in place, if it was.
     pub anew: Option<CannotEdit>,
 }
 
 impl Changed {
-    /// Returns what a plan has made of an object; nothing when it did not look at it.
-    pub(super) fn of(identity: Identity, origin: Origin, plan: Plan, anew: Option<CannotEdit>) -> Option<Self> {
+    /// Returns the report entry for a plan; `None` if the plan is empty.
+    pub(super) fn from_plan(identity: Identity, origin: Origin, plan: Plan, anew: Option<CannotEdit>) -> Option<Self> {
         let (is_empty, anew) = (plan.is_empty(), anew.filter(|_| !plan.planned.is_empty()));
         let Plan { planned: changes, added, left, .. } = plan;
         (!is_empty).then_some(Self { identity, origin, changes, added, left, anew })
     }
 }
 
-/// What becomes of a document.
+/// The result for one document.
 pub(super) struct Outcome<'a> {
-    /// Its changes; nothing when there is none.
+    /// The edits; `None` if the document is unchanged.
     pub(super) written: Option<Written<'a>>,
-    /// The documents that follow it, each with the separator line before it.
+    /// The added documents, each with a leading separator line.
     pub(super) added: String,
-    /// What the report tells.
+    /// The entries for the report.
     pub(super) objects: Vec<Changed>,
 }
 
@@ -48,7 +48,7 @@ pub(super) struct Outcome<'a> {
 ///
 /// # Errors
 ///
-/// Nothing is returned that would not be read back as planned.
+/// If the written text would not parse back to the planned tree.
 pub(super) fn change<'a>(
     passes: &[&'static Pass],
     context: &Context<'_>,
@@ -64,24 +64,25 @@ pub(super) fn change<'a>(
     for (object, plan) in objects.iter().zip(&plans) {
         changes.extend(plan.in_document(&object.path));
         if object.path.steps().is_empty() {
-            added.extend(plan.new_objects().iter().map(|new| behind(document, &origin, new)));
+            added.extend(plan.new_objects().iter().map(|new| new_document(document, &origin, new)));
         } else {
-            changes.extend(in_list(node, object, plan.new_objects(), &mut appended));
+            changes.extend(append_to_list(node, object, plan.new_objects(), &mut appended));
         }
     }
-    let written = written(document, node, &changes)?;
+    let written = write_changes(document, node, &changes)?;
     let anew = written.as_ref().and_then(|written| written.anew);
-    let report = |(object, plan): (&Object<'_>, Plan)| Changed::of(object.identity.clone(), origin.clone(), plan, anew);
+    let report =
+        |(object, plan): (&Object<'_>, Plan)| Changed::from_plan(object.identity.clone(), origin.clone(), plan, anew);
     let objects = objects.iter().zip(plans).filter_map(report).collect();
     Ok(Outcome { written, added, objects })
 }
 
-/// Writes the changes of a document; nothing when there is none.
+/// Writes the changes to a document. Returns `None` if there are none.
 ///
 /// # Errors
 ///
-/// As of [`change`].
-pub(super) fn written<'a>(
+/// Those of [`change`].
+pub(super) fn write_changes<'a>(
     document: &Document<'a>,
     node: &Node,
     changes: &[Change],
@@ -89,13 +90,18 @@ pub(super) fn written<'a>(
     if changes.is_empty() {
         return Ok(None);
     }
-    documents::rewrite(document, node, changes).map(Some).map_err(|error| not_read_back(document, error))
+    documents::rewrite(document, node, changes).map(Some).map_err(|error| write_error(document, error))
 }
 
-/// Appends new objects to the list in which their neighbour stands: what was one document stays one.
+/// Appends new objects to the list that contains `object`, so that one document stays one document.
 ///
-/// `appended` holds the length that each list has by now.
-fn in_list(document: &Node, object: &Object<'_>, new: &[Node], appended: &mut BTreeMap<String, usize>) -> Vec<Change> {
+/// `appended` holds the current length of each list.
+fn append_to_list(
+    document: &Node,
+    object: &Object<'_>,
+    new: &[Node],
+    appended: &mut BTreeMap<String, usize>,
+) -> Vec<Change> {
     let mut list = object.path.clone();
     list.pop();
     let before = document.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
@@ -107,19 +113,19 @@ fn in_list(document: &Node, object: &Object<'_>, new: &[Node], appended: &mut BT
     new.iter().map(append).collect()
 }
 
-/// Returns a new document that Helm takes for one of the same template.
-fn behind(document: &Document<'_>, origin: &Origin, new: &Node) -> String {
+/// Serializes a new object so that Helm attributes it to the same template as `document`.
+fn new_document(document: &Document<'_>, origin: &Origin, new: &Node) -> String {
     let mut new = new.clone();
     if let Some(filename) = &origin.filename {
         let path = FieldPath::from(["metadata", "annotations", Origin::FILENAME]);
-        // The object is a mapping with metadata, so there is a way.
+        // The object is a mapping with metadata, so this cannot fail.
         let _ = Change::Set(path, Node::generated(filename.as_str())).apply(&mut new);
     }
     let source = origin.source.as_ref().map(|source| format!("# Source: {source}\n")).unwrap_or_default();
     write::with_line_ends_of(document.content(), format!("---\n{source}{}", write::document(&new)))
 }
 
-fn not_read_back(document: &Document<'_>, error: CannotWrite) -> Diagnostics {
+fn write_error(document: &Document<'_>, error: CannotWrite) -> Diagnostics {
     let (code, help) = match error {
         CannotWrite::NotReadBack => (
             code::NOT_READ_BACK,

@@ -1,24 +1,24 @@
-//! What the clusters of one stream take from each other: a name, or a node port, which the whole of Kubernetes has once.
+//! Detects clusters in one input that use the same object name or the same node port.
 
 use std::collections::BTreeMap;
 
-use super::findings::from_template;
+use super::findings::with_template_note;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::k8s::documents::{Identity, Origin};
-use crate::pipeline::expand::Made;
+use crate::pipeline::expand::Expanded;
 use crate::render::Rendered;
 use crate::yaml::{FieldPath, Node};
 
-/// What clusters have taken so far.
+/// The object names and node ports of the clusters seen so far.
 #[derive(Default)]
 pub(super) struct Claims {
-    /// The number of a cluster by what it has taken: an object, or a node port.
-    taken: BTreeMap<String, usize>,
+    /// The index of the cluster that uses each object name or node port.
+    owners: BTreeMap<String, usize>,
     clusters: Vec<Claimant>,
 }
 
-/// A cluster that takes something.
+/// The `RocketMQCluster` document that uses a name or port.
 struct Claimant {
     identity: Identity,
     origin: Origin,
@@ -26,34 +26,37 @@ struct Claimant {
 }
 
 impl Claims {
-    /// Takes what a cluster needs.
+    /// Registers the object names and node ports of a cluster.
     ///
     /// # Diagnostics
     ///
-    /// `CONTRADICTION` for the first name, or else the first node port, that another cluster has taken.
-    pub(super) fn take(&mut self, node: &Node, origin: &Origin, made: &Made) -> Diagnostics {
+    /// `CONTRADICTION` for the first name, or else the first node port, that another cluster already uses.
+    pub(super) fn register(&mut self, node: &Node, origin: &Origin, expanded: &Expanded) -> Diagnostics {
         let claimant = Claimant {
             identity: Identity::of(node),
             origin: origin.clone(),
-            location: node.at(&FieldPath::from(["metadata", "name"])).or(node.get("kind")).and_then(|it| it.location),
+            location: node
+                .at(&FieldPath::from(["metadata", "name"]))
+                .or(node.get("kind"))
+                .and_then(|field| field.location),
         };
-        let number = self.clusters.len();
-        let mut found = None;
-        for object in &made.objects {
+        let index = self.clusters.len();
+        let mut error = None;
+        for object in &expanded.objects {
             let key = [object.kind, object.namespace.as_deref().unwrap_or_default(), &object.name].join("/");
-            let owner = *self.taken.entry(key).or_insert(number);
-            if owner != number && found.is_none() {
-                found = self.clusters.get(owner).map(|other| same_name(&claimant, other, object));
+            let owner = *self.owners.entry(key).or_insert(index);
+            if owner != index && error.is_none() {
+                error = self.clusters.get(owner).map(|other| same_name(&claimant, other, object));
             }
         }
-        for (port, field) in &made.node_ports {
-            let owner = *self.taken.entry(port.to_string()).or_insert(number);
-            if owner != number && found.is_none() {
-                found = self.clusters.get(owner).map(|other| same_port(&claimant, other, *port, field));
+        for (port, field) in &expanded.node_ports {
+            let owner = *self.owners.entry(port.to_string()).or_insert(index);
+            if owner != index && error.is_none() {
+                error = self.clusters.get(owner).map(|other| same_port(&claimant, other, *port, field));
             }
         }
         self.clusters.push(claimant);
-        found.into_iter().collect()
+        error.into_iter().collect()
     }
 }
 
@@ -78,7 +81,7 @@ fn same_port(this: &Claimant, other: &Claimant, port: u16, field: &str) -> Diagn
 }
 
 fn contradiction(this: &Claimant, other: &Claimant, message: Sentence) -> Diagnostic {
-    let found = Diagnostic::error(code::CONTRADICTION, message).at(this.location);
-    let found = found.label(other.location, "the other cluster");
-    from_template(from_template(found, "the document", &this.origin), "the other one", &other.origin)
+    let error = Diagnostic::error(code::CONTRADICTION, message).at(this.location);
+    let error = error.label(other.location, "the other cluster");
+    with_template_note(with_template_note(error, "the document", &this.origin), "the other one", &other.origin)
 }

@@ -1,40 +1,41 @@
-//! What post-rendering says about the documents of a stream.
+//! Diagnostics about the input documents of `post-render`.
 
 use crate::diagnostic::{Diagnostic, Severity, code, say};
 use crate::k8s::documents::{self, Document, Object, Origin};
 
-/// Names the template that `what` came from, when Helm says: a place in a stream that nobody sees is not enough.
-pub(super) fn from_template(found: Diagnostic, what: &str, origin: &Origin) -> Diagnostic {
+/// Adds a note with the source template, if Helm names one. Users never see the input, so a location is not enough.
+pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: &Origin) -> Diagnostic {
     match origin.template() {
-        Some(template) => found.note(say!("{} comes from {}", what, template.escape_debug())),
-        None => found,
+        Some(template) => diagnostic.note(say!("{} comes from {}", subject, template.escape_debug())),
+        None => diagnostic,
     }
 }
 
-/// A broken document of others is theirs to mend; Kubernetes will say so again.
+/// Lowers a syntax error in a document that is unrelated to RocketMQ to a warning. Kubernetes will report it too.
 ///
-/// One that passes may change is an error: nobody sees the warning, and an image that stays does not start behind a
-/// firewall.
-pub(super) fn excused(document: &Document<'_>, found: &Diagnostic, may_change: bool) -> Diagnostic {
-    let found = found.clone().secret();
+/// It stays an error if a pass may change the document. A warning is easily missed, and an image that is not
+/// rewritten cannot be pulled in an air-gapped cluster.
+pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagnostic, may_change: bool) -> Diagnostic {
+    let diagnostic = diagnostic.clone().secret();
     if may_change {
-        return found.note("the document may hold images, which `images` of the configuration would have to change");
+        return diagnostic
+            .note("the document may hold images, which `images` of the configuration would have to change");
     }
     if !documents::is_passable(document.whole()) {
-        return found;
+        return diagnostic;
     }
-    let warning = Diagnostic { severity: Severity::Warning, ..found };
+    let warning = Diagnostic { severity: Severity::Warning, ..diagnostic };
     warning.note("nothing in the document looks like RocketMQ, so it passes as it is")
 }
 
-/// Something before `rmq` failed, and Helm would install nothing without a word.
-pub(super) fn nothing_there() -> Diagnostic {
+/// Empty input means that the previous command failed. Helm would silently install nothing.
+pub(super) fn empty_input_error() -> Diagnostic {
     Diagnostic::error(code::EMPTY_STREAM, "there is no object in the stream")
         .note("what should have written it failed, or has nothing to say")
         .help("look at the command before `rmq`; `--allow-empty` takes an empty stream")
 }
 
-pub(super) fn in_a_list(object: &Object<'_>) -> Diagnostic {
+pub(super) fn nested_in_list_error(object: &Object<'_>) -> Diagnostic {
     let message = say!("`{}` stands in a list, where it cannot be expanded", object.identity);
     let error = Diagnostic::error(code::WRONG_KIND, message).at(object.node.location).path(object.path.to_string());
     error.help("make it a document of its own, between lines of `---`")

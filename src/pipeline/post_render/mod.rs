@@ -1,6 +1,6 @@
-//! `post-render`: a stream of manifests in, the same stream out, with RocketMQ's parts expanded and changed.
+//! `post-render`: expands `RocketMQCluster` documents and runs the passes on multi-document YAML.
 //!
-//! **Invariant:** a document in which nothing changes leaves with its bytes. With an error there is no stream at all.
+//! **Invariant:** an unchanged document is copied byte for byte. If there is an error, there is no output.
 
 mod change;
 mod claims;
@@ -11,12 +11,13 @@ mod restarts;
 mod walk;
 
 pub use change::Changed;
-use findings::nothing_there;
+use findings::empty_input_error;
 use outcome::Piece;
 pub use outcome::{Expansion, PostRendered};
 pub use resource_list::post_render_config;
-use walk::{Reading, is_foreign, walk};
+use walk::{ParseMode, is_unrelated, walk};
 
+use super::expand;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report};
@@ -24,7 +25,7 @@ use crate::k8s::documents;
 use crate::post_render::{self, Config};
 use crate::values::Input;
 
-/// Returns the result for a stream that nobody has to read: nothing in it can be changed; nothing for any other.
+/// The fast path: returns the input unchanged if a text search shows that no pass applies, and `None` otherwise.
 ///
 /// # Diagnostics
 ///
@@ -32,25 +33,27 @@ use crate::values::Input;
 pub fn pass_by(stream: &[u8], config: &Config) -> Option<Report<PostRendered>> {
     let text = documents::searchable(stream);
     if !config.allow_empty && documents::is_without_objects(&text) {
-        return documents::is_empty(&text).then(|| Report::failed(nothing_there()));
+        return documents::is_empty(&text).then(|| Report::failed(empty_input_error()));
     }
     let passes = post_render::wanted(config);
-    let is_for_rocketmq = passes.iter().all(|pass| pass.extent.is_hardening());
-    (is_for_rocketmq && is_foreign(&text, &passes)).then(|| {
+    let is_hardening_only = passes.iter().all(|pass| pass.extent.is_hardening());
+    (is_hardening_only && is_unrelated(&text, &passes)).then(|| {
         let pieces = vec![Piece::Kept(Span::new(0, stream.len()))];
         Report { value: Some(PostRendered { pieces, ..PostRendered::default() }), diagnostics: Diagnostics::new() }
     })
 }
 
-/// Post-renders a stream.
+/// Post-renders multi-document YAML.
 ///
 /// # Diagnostics
 ///
-/// `EMPTY_STREAM` unless it is allowed; `INVALID_YAML` for a stream that Kubernetes would not split, and for a document
-/// of RocketMQ that it would not read (of others that is a warning); everything that
-/// [`render()`](crate::pipeline::render()) finds in a `RocketMQCluster`; `CONTRADICTION` for two of them that take the
-/// same name or node port; `WRONG_KIND` for another kind of our API group; `NOT_READ_BACK` for a change that cannot be
-/// written.
+/// - `EMPTY_STREAM`, unless it is allowed.
+/// - `INVALID_YAML` for input that Kubernetes cannot split, or a document that it cannot parse. For a document that is
+///   unrelated to RocketMQ, this is a warning.
+/// - Those of [`render()`](crate::pipeline::render()) for each `RocketMQCluster`.
+/// - `CONTRADICTION` if two clusters use the same object name or node port.
+/// - `WRONG_KIND` for an unknown kind in the API group of `rmq`.
+/// - `NOT_READ_BACK` for a change that cannot be written.
 pub fn post_render(
     sources: &Sources,
     stream: SourceId,
@@ -58,60 +61,59 @@ pub fn post_render(
     release: &RequestedRelease,
 ) -> Report<PostRendered> {
     let text = sources.text(stream);
-    if let Some(done) = pass_by(text.as_bytes(), config) {
-        return done;
+    if let Some(result) = pass_by(text.as_bytes(), config) {
+        return result;
     }
-    read(sources, stream, config, release, Reading::Needed)
+    run(sources, stream, config, release, ParseMode::Lazy)
 }
 
-/// What messages of failure have, and passwords that were piped in by mistake do not.
-const OF_MESSAGES: [&str; 4] = ["Error", "error", "ERROR", "not found"];
+/// Words that mark a line as an error message, which is safe to show.
+/// Any other line may be a password piped in by mistake.
+const ERROR_MARKERS: [&str; 4] = ["Error", "error", "ERROR", "not found"];
 
-/// Points at what stands in the place of manifests: mostly a message that says why there is none.
-fn no_object(source: SourceId, text: &str) -> Diagnostic {
-    let says_nothing = |line: &&str| documents::is_empty(line.as_bytes());
-    let start = text.split_inclusive('\n').take_while(says_nothing).map(str::len).sum();
+/// Points at the text that was received instead of manifests, usually an error message of the previous command.
+fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
+    let is_blank = |line: &&str| documents::is_empty(line.as_bytes());
+    let start = text.split_inclusive('\n').take_while(is_blank).map(str::len).sum();
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
     let help = "look at the command before `rmq`; values are for `rmq render -f FILE`; `--allow-empty` takes any text";
-    let found = nothing_there().at(Location { source, span: Span::new(start, start + line.len()) }).help(help);
-    if OF_MESSAGES.iter().any(|word| line.contains(word)) { found } else { found.secret() }
+    let error = empty_input_error().at(Location { source, span: Span::new(start, start + line.len()) }).help(help);
+    if ERROR_MARKERS.iter().any(|word| line.contains(word)) { error } else { error.secret() }
 }
 
-/// Post-renders a stream as [`post_render`] does, without its ways around reading: what tests compare it with.
+/// As [`post_render`], but parses every document in full. Tests compare the fast paths with it.
 ///
 /// # Diagnostics
 ///
-/// As of [`post_render`], and warnings about documents of others that cannot be read.
+/// Those of [`post_render`], and warnings about unrelated documents that cannot be parsed.
 pub fn post_render_in_full(
     sources: &Sources,
     stream: SourceId,
     config: &Config,
     release: &RequestedRelease,
 ) -> Report<PostRendered> {
-    read(sources, stream, config, release, Reading::Whole)
+    run(sources, stream, config, release, ParseMode::Full)
 }
 
-fn read(
+fn run(
     sources: &Sources,
     stream: SourceId,
     config: &Config,
     release: &RequestedRelease,
-    reading: Reading,
+    parse_mode: ParseMode,
 ) -> Report<PostRendered> {
     let text = sources.text(stream);
     if !config.allow_empty && documents::is_without_objects(text.as_bytes()) {
-        return Report::failed(no_object(stream, text));
+        return Report::failed(no_object_error(stream, text));
     }
-    walk(sources, stream, config, release, reading)
+    walk(sources, stream, config, release, parse_mode)
 }
 
-/// Returns the `RocketMQCluster` documents of a stream as inputs: whoever prints findings masks the secrets in them.
+/// Returns the documents that can contain a `RocketMQCluster` as inputs, so that diagnostics can mask their secrets.
 pub fn cluster_documents(sources: &Sources, stream: SourceId) -> Vec<Input> {
     let text = sources.text(stream);
     if let Some(list) = documents::resource_list(stream, text) {
         return resource_list::clusters(&list);
     }
-    let documents = documents::split(stream, text).unwrap_or_default();
-    let ours = documents.iter().filter(|document| document.content().contains(crate::values::KIND));
-    ours.map(|document| Input::Document { source: stream, span: document.location().span }).collect()
+    expand::candidate_documents(sources, stream).iter().map(expand::document_input).collect()
 }

@@ -1,4 +1,4 @@
-//! What comes of post-rendering.
+//! The result of post-rendering.
 
 use super::change::Changed;
 use crate::analysis::discovery::Found;
@@ -9,23 +9,23 @@ use crate::diagnostic::source::{Sources, Span};
 use crate::k8s::documents::{Identity, Origin};
 use crate::yaml::edit::{CannotEdit, Edit};
 
-/// A stream after post-rendering, with what was done.
+/// The post-rendered output, with a record of the changes.
 #[derive(Clone, Debug, Default)]
 pub struct PostRendered {
-    /// The stream, piece by piece.
+    /// The output, as ranges of the input and new text.
     pub(super) pieces: Vec<Piece>,
-    /// What there is of RocketMQ in it, as it came.
+    /// The RocketMQ components in the input, before any change.
     pub found: Found,
     /// The clusters that were expanded.
     pub expanded: Vec<Expansion>,
-    /// The objects that were changed or that a pass left alone.
+    /// The objects that a pass changed or explicitly skipped.
     pub objects: Vec<Changed>,
-    /// What was replaced in the stream, in its bytes; expanded documents are not among them.
+    /// The edits, as byte ranges of the input. Expanded documents are not included.
     pub edits: Vec<Edit>,
 }
 
 impl PostRendered {
-    /// Returns the texts that the new stream consists of; `stream` is the one that came.
+    /// Returns the pieces of the output in order. `stream` is the input.
     pub fn texts<'a>(&'a self, stream: &'a str) -> impl DoubleEndedIterator<Item = &'a str> {
         self.pieces.iter().map(|piece| match piece {
             Piece::Kept(span) => stream.get(span.range()).unwrap_or_default(),
@@ -33,16 +33,16 @@ impl PostRendered {
         })
     }
 
-    /// Returns what the rules about values find in the stream, which passes all the same. [`lint`](crate::pipeline::lint()) has
-    /// more rules.
+    /// Runs the model checks on the input. They do not block the output.
+    /// [`lint`](crate::pipeline::lint()) has more rules.
     pub fn lint(&self, sources: &Sources) -> Diagnostics {
-        let mut found = checks::judge(&Model::of_manifests(&self.found, sources));
-        found.sort();
-        found
+        let mut findings = checks::judge(&Model::of_manifests(&self.found, sources));
+        findings.sort();
+        findings
     }
 }
 
-/// A part of the stream.
+/// A piece of the output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Piece {
     /// Bytes of the input.
@@ -51,15 +51,15 @@ pub(super) enum Piece {
     New(String),
 }
 
-/// A `RocketMQCluster` document and what became of it.
+/// A `RocketMQCluster` document and the objects that it expanded to.
 #[derive(Clone, Debug)]
 pub struct Expansion {
     /// The document.
     pub identity: Identity,
-    /// Where it came from.
+    /// The source of the document.
     pub origin: Origin,
     /// The objects, as `KIND/NAME`.
     pub objects: Vec<String>,
-    /// Why the list that holds them was written anew instead of in place, if it was.
+    /// Why the list that contains the objects was reserialized instead of edited in place, if it was.
     pub anew: Option<CannotEdit>,
 }

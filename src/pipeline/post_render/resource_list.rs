@@ -1,62 +1,62 @@
-//! A `ResourceList` in place of a stream: what kustomize and kpt hand to a function.
+//! Post-renders a `ResourceList`, the input that kustomize and kpt pass to a KRM function.
 //!
-//! Its items are what documents are in a stream. A cluster that is the configuration of a tool stays in the list, and
-//! its objects stand behind it: the file that it was read from would else be deleted.
+//! Its items are treated like documents. A cluster that is marked as local config stays in the list, followed by its
+//! objects. Otherwise the tool would delete the file that the cluster was read from.
 
 use std::collections::BTreeMap;
 
 use super::change::{self, Changed};
-use super::findings::in_a_list;
+use super::findings::nested_in_list_error;
 use super::outcome::Expansion;
 use super::walk::Walk;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin, ResourceList};
-use crate::pipeline::expand::{self, OwnObject};
-use crate::pipeline::patched;
+use crate::pipeline::expand::{self, RmqResource};
+use crate::pipeline::patch;
 use crate::post_render::{Config, Plan, config};
 use crate::values::{self, Input};
 use crate::yaml::edit::Change;
 use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 
-/// Reads what post-rendering does: from a file, if there is one, and from the `functionConfig` of a `ResourceList`.
+/// Reads the post-render configuration from an optional file and from the `functionConfig` of a `ResourceList`.
 ///
 /// # Diagnostics
 ///
 /// Those of [`config::load`]; `CONTRADICTION` when both are given and differ; `WRONG_KIND` for a `functionConfig` that
 /// is not for `rmq`.
 pub fn post_render_config(sources: &Sources, stream: SourceId, file: Option<SourceId>) -> Report<Config> {
-    let mut found = Diagnostics::new();
-    let from_file = file.map(|file| (file, config::load(sources, file).take(&mut found)));
-    let (place, listed) = listed(sources, stream);
-    let listed = listed.map(|listed| listed.take(&mut found));
-    if let (Some((file, Some(ours))), Some(Some(theirs))) = (&from_file, &listed)
-        && ours != theirs
+    let mut diagnostics = Diagnostics::new();
+    let from_file = file.map(|file| (file, config::load(sources, file).take(&mut diagnostics)));
+    let (location, listed) = config_in_list(sources, stream);
+    let listed = listed.map(|listed| listed.take(&mut diagnostics));
+    if let (Some((file, Some(from_file))), Some(Some(from_list))) = (&from_file, &listed)
+        && from_file != from_list
     {
         let message = "the functionConfig says something else than the file of `--config`";
         let at_file = Location { source: *file, span: Span::new(0, 0) };
-        let error = Diagnostic::error(code::CONTRADICTION, message).at(place).label(at_file, "the file");
-        found.push(error.help("give one of them, or the same in both"));
+        let error = Diagnostic::error(code::CONTRADICTION, message).at(location).label(at_file, "the file");
+        diagnostics.push(error.help("give one of them, or the same in both"));
     }
     let config = listed.or(from_file.map(|(_, config)| config)).flatten().unwrap_or_default();
-    Report::done(config).after(found).sound()
+    Report::done(config).after(diagnostics).sound()
 }
 
-/// Returns the configuration in a list, if there is one, with its place.
-fn listed(sources: &Sources, stream: SourceId) -> (Option<Location>, Option<Report<Config>>) {
+/// Returns the location of the `functionConfig` and the configuration in it, if any.
+fn config_in_list(sources: &Sources, stream: SourceId) -> (Option<Location>, Option<Report<Config>>) {
     let text = sources.text(stream);
     let list = documents::resource_list(stream, text);
-    let given = list.as_ref().and_then(ResourceList::function_config);
-    let Some(given) = given else { return (None, None) };
-    let identity = Identity::of(given);
+    let node = list.as_ref().and_then(ResourceList::function_config);
+    let Some(node) = node else { return (None, None) };
+    let identity = Identity::of(node);
     let report = match (identity.api_version.as_str(), identity.kind.as_str()) {
-        (config::API_VERSION, config::KIND) => Some(config::read(given, sources)),
+        (config::API_VERSION, config::KIND) => Some(config::read(node, sources)),
         (values::API_VERSION, values::KIND) => None,
-        // kustomize makes one up where it is given a program and nothing else.
-        ("v1", "ConfigMap") if is_empty(given.get("data")) => None,
-        _ => Some(Report::failed(stranger(given, &identity))),
+        // kustomize passes an empty ConfigMap if a function has no configuration.
+        ("v1", "ConfigMap") if is_empty(node.get("data")) => None,
+        _ => Some(Report::failed(wrong_config_kind_error(node, &identity))),
     };
-    (given.location, report)
+    (node.location, report)
 }
 
 fn is_empty(data: Option<&Node>) -> bool {
@@ -67,9 +67,9 @@ fn is_empty(data: Option<&Node>) -> bool {
     })
 }
 
-fn stranger(given: &Node, identity: &Identity) -> Diagnostic {
+fn wrong_config_kind_error(node: &Node, identity: &Identity) -> Diagnostic {
     let message = say!("the functionConfig is not for `rmq`: {}", identity);
-    let location = given.get("kind").and_then(|kind| kind.location).or(given.location);
+    let location = node.get("kind").and_then(|kind| kind.location).or(node.location);
     Diagnostic::error(code::WRONG_KIND, message).at(location).path("functionConfig").help(say!(
         "give a `{}` or a `{}` of `{}`",
         config::KIND,
@@ -93,19 +93,19 @@ fn input(list: &ResourceList<'_>, node: &Node) -> Input {
     Input::Item { source: list.document.source, node: node.clone() }
 }
 
-/// Returns a cluster that is not among the items either, as a generator gets it.
+/// Returns the cluster in the `functionConfig`, as a generator receives it, unless it is also an item.
 fn function_config<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
-    let given = list.function_config().filter(|given| is_cluster(given))?;
-    let identity = Identity::of(given);
-    (!list.items().iter().any(|item| Identity::of(item) == identity)).then_some(given)
+    let node = list.function_config().filter(|node| is_cluster(node))?;
+    let identity = Identity::of(node);
+    (!list.items().iter().any(|item| Identity::of(item) == identity)).then_some(node)
 }
 
-/// What becomes of the items.
+/// The planned changes to the items.
 #[derive(Default)]
 struct Items {
-    /// Items that no pass looks at, with the change that concerns them as a whole.
+    /// The items that the passes skip, each with the change to the item as a whole.
     whole: BTreeMap<usize, Option<Change>>,
-    /// Objects that belong at the end.
+    /// The objects to append to the list.
     last: Vec<Node>,
     /// The passes' plans, by item.
     plans: Vec<(FieldPath, Identity, Plan)>,
@@ -119,85 +119,91 @@ impl Walk<'_> {
                 self.finder.look(document.index, document, &node);
             }
         }
-        self.found_in(documents);
+        self.finish_discovery(documents);
         let mut items = Items::default();
         for (index, item) in list.items().iter().enumerate() {
-            match self.own(item) {
+            match self.classify_item(item) {
                 None => {}
-                Some(OwnObject::Sentinel) => {
+                Some(RmqResource::Sentinel) => {
                     items.whole.insert(index, Some(Change::Remove(ResourceList::place(index))));
                 }
-                Some(OwnObject::Cluster) => self.cluster(list, Some(index), item, &mut items),
+                Some(RmqResource::Cluster) => self.expand_item(list, Some(index), item, &mut items),
             }
         }
         if let Some(node) = function_config(list) {
-            self.cluster(list, None, node, &mut items);
+            self.expand_item(list, None, node, &mut items);
         }
         for (index, item) in list.items().iter().enumerate() {
             if !items.whole.contains_key(&index) {
-                self.foreign(index, item, &mut items);
+                self.plan_third_party(index, item, &mut items);
             }
         }
-        self.put_list(list, items);
+        self.write_list(list, items);
     }
 
-    /// Returns what an item is to us; nothing for those of others.
-    fn own(&mut self, item: &Node) -> Option<OwnObject> {
+    /// Returns which `rmq` resource an item is; `None` for any other item.
+    fn classify_item(&mut self, item: &Node) -> Option<RmqResource> {
         if Identity::of(item).kind == config::KIND && documents::is_local(item) {
             return None;
         }
         for object in documents::objects(item) {
-            match expand::own(&object) {
-                Err(error) => self.found.extend(error),
+            match expand::classify(&object) {
+                Err(error) => self.diagnostics.extend(error),
                 Ok(None) => {}
-                Ok(Some(_)) if !object.path.steps().is_empty() => self.found.push(in_a_list(&object)),
-                Ok(Some(own)) => return Some(own),
+                Ok(Some(_)) if !object.path.steps().is_empty() => self.diagnostics.push(nested_in_list_error(&object)),
+                Ok(Some(resource)) => return Some(resource),
             }
         }
         None
     }
 
-    /// Renders a cluster and puts its objects where it stands, or behind it, or at the end; `index` is its place among
-    /// the items, nothing for the `functionConfig`.
-    fn cluster(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut Items) {
-        let made = expand::expand(self.sources, input(list, node), self.release, false).take(&mut self.found);
-        let made = made.unwrap_or_default();
+    /// Renders a cluster. Its objects replace it, follow it, or go to the end of the list.
+    ///
+    /// `index` is its position among the items, or `None` for the `functionConfig`.
+    fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut Items) {
+        let expanded = expand::expand(self.sources, input(list, node), self.release, false).take(&mut self.diagnostics);
+        let expanded = expanded.unwrap_or_default();
         let (identity, origin) = (Identity::of(node), Origin::default());
-        self.found.extend(self.claims.take(node, &origin, &made));
-        self.done.expanded.push(Expansion { identity, origin, objects: expand::names(&made.objects), anew: None });
-        let trees = made.objects.iter().filter_map(|object| patched::read(&object.text));
+        self.diagnostics.extend(self.claims.register(node, &origin, &expanded));
+        self.result.expanded.push(Expansion {
+            identity,
+            origin,
+            objects: expand::names(&expanded.objects),
+            anew: None,
+        });
+        let trees = expanded.objects.iter().filter_map(|object| patch::read(&object.text));
         let mut objects: Vec<Node> =
             self.without_hardening(|work| trees.flat_map(|object| work.after_passes(object)).collect());
         let is_kept = index.is_none() || documents::is_local(node);
         if is_kept {
-            objects.retain(|object| !renew(list, object, items));
+            objects.retain(|object| !update_existing(list, object, items));
         }
         let Some(index) = index else { return items.last.append(&mut objects) };
-        let place = ResourceList::place(index);
+        let path = ResourceList::place(index);
         let change = match is_kept {
             true if objects.is_empty() => None,
-            true => Some(Change::Follow(place, objects)),
-            false => Some(Change::Replace(place, objects)),
+            true => Some(Change::Follow(path, objects)),
+            false => Some(Change::Replace(path, objects)),
         };
         items.whole.insert(index, change);
     }
 
-    /// Returns a rendered object as the passes leave it, with those that they put beside it.
+    /// Runs the passes on a rendered object. Returns it with the objects that they add.
     fn after_passes(&mut self, object: Node) -> Vec<Node> {
         let (identity, path) = (Identity::of(&object), FieldPath::root());
         let plan = self.plan(&Object { identity: identity.clone(), path: path.clone(), node: &object });
         let mut changed = object.clone();
-        let is_made = plan.in_document(&path).try_for_each(|change| change.apply(&mut changed)).is_ok();
-        let mut objects = vec![if is_made { changed } else { object }];
+        let is_applied = plan.in_document(&path).try_for_each(|change| change.apply(&mut changed)).is_ok();
+        let mut objects = vec![if is_applied { changed } else { object }];
         objects.extend_from_slice(plan.new_objects());
         self.record(identity, plan, None);
         objects
     }
 
-    /// Plans what the passes change in an item of others.
-    fn foreign(&self, index: usize, item: &Node, items: &mut Items) {
+    /// Plans the changes to a third-party item.
+    fn plan_third_party(&self, index: usize, item: &Node, items: &mut Items) {
         for object in documents::objects(item) {
-            // Where it stands in the list: by that the passes know it again.
+            // The passes find the object in the inventory by its path in the list.
             let object = Object { path: ResourceList::place(index).join(&object.path), ..object };
             let plan = self.plan(&object);
             items.last.extend_from_slice(plan.new_objects());
@@ -205,46 +211,50 @@ impl Walk<'_> {
         }
     }
 
-    fn put_list(&mut self, list: &ResourceList<'_>, items: Items) {
+    fn write_list(&mut self, list: &ResourceList<'_>, items: Items) {
         let Items { whole, last, plans } = items;
-        let mut changes: Vec<Change> = plans.iter().flat_map(|(place, _, plan)| plan.in_document(place)).collect();
-        // From the end on, so that no change moves the place of another.
+        let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
+        // Changes run from the end, so that none shifts the index of another.
         let count = list.items().len();
         match count.checked_sub(1) {
             _ if last.is_empty() => {}
             Some(end) if whole.get(&end).is_none_or(Option::is_none) => {
                 changes.push(Change::Follow(ResourceList::place(end), last));
             }
-            Some(_) => changes.extend(last.into_iter().rev().map(|o| Change::Insert(ResourceList::place(count), o))),
+            Some(_) => {
+                changes.extend(last.into_iter().rev().map(|object| Change::Insert(ResourceList::place(count), object)));
+            }
             None => changes.push(Change::Set(FieldPath::root().key("items"), Node::generated(last))),
         }
         changes.extend(whole.into_values().rev().flatten());
-        let written = change::written(&list.document, &list.node, &changes);
-        let written = written.map_err(|error| self.found.extend(error)).unwrap_or_default();
+        let written = change::write_changes(&list.document, &list.node, &changes);
+        let written = written.map_err(|error| self.diagnostics.extend(error)).unwrap_or_default();
         let anew = written.as_ref().and_then(|written| written.anew);
-        self.done.expanded.iter_mut().for_each(|expansion| expansion.anew = anew);
+        self.result.expanded.iter_mut().for_each(|expansion| expansion.anew = anew);
         for (_, identity, plan) in plans {
             self.record(identity, plan, anew);
         }
         self.keep(Span { start: 0, end: list.document.span().start });
-        self.put_changed(&list.document, written);
+        self.append_edited(&list.document, written);
         let text = self.sources.text(list.document.source);
         self.keep(Span::new(list.document.span().range().end, text.len()));
     }
 
     fn record(&mut self, identity: Identity, plan: Plan, anew: Option<yaml::edit::CannotEdit>) {
-        self.done.objects.extend(Changed::of(identity, Origin::default(), plan, anew));
+        self.result.objects.extend(Changed::from_plan(identity, Origin::default(), plan, anew));
     }
 }
 
-/// Brings an object up to date that an earlier run left among the items; returns false when there is none.
-fn renew(list: &ResourceList<'_>, object: &Node, items: &mut Items) -> bool {
-    let wanted = Identity::of(object);
-    let is_it = |item: &Node| {
-        let found = Identity::of(item);
-        found.is_kind(wanted.group(), &wanted.kind) && found.name == wanted.name && found.namespace == wanted.namespace
+/// Updates an object that an earlier run left among the items. Returns false if there is none.
+fn update_existing(list: &ResourceList<'_>, object: &Node, items: &mut Items) -> bool {
+    let expected = Identity::of(object);
+    let is_same_object = |item: &Node| {
+        let actual = Identity::of(item);
+        actual.is_kind(expected.group(), &expected.kind)
+            && actual.name == expected.name
+            && actual.namespace == expected.namespace
     };
-    let Some(index) = list.items().iter().position(is_it) else { return false };
+    let Some(index) = list.items().iter().position(is_same_object) else { return false };
     let Some(item) = list.items().get(index) else { return false };
     let new = with_tool_annotations(object, item);
     let change = (!new.is_same(item)).then(|| Change::Set(ResourceList::place(index), new));
@@ -252,12 +262,12 @@ fn renew(list: &ResourceList<'_>, object: &Node, items: &mut Items) -> bool {
     true
 }
 
-/// Returns the object with the annotations by which an orchestrator knows the item: file, number and id.
+/// Copies the annotations by which the orchestrator tracks an item: its file, index and ID.
 fn with_tool_annotations(object: &Node, item: &Node) -> Node {
     let mut new = object.clone();
     let path = FieldPath::from(["metadata", "annotations"]);
-    let known = item.at(&path).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-    for Entry { key, value, .. } in known.filter(|entry| documents::is_bookkeeping(&entry.key)) {
+    let existing = item.at(&path).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
+    for Entry { key, value, .. } in existing.filter(|entry| documents::is_bookkeeping(&entry.key)) {
         // Metadata of an object that `rmq` rendered is a mapping, so this cannot fail.
         let _ = Change::Set(path.clone().key(key), value.clone()).apply(&mut new);
     }

@@ -1,21 +1,21 @@
-//! What comes of brokers that manifests of others describe.
+//! Failure outcomes for brokers in third-party manifests.
 
 use super::*;
 use crate::analysis::survival::{Messages, Sending};
 
-/// Sending, messages, and how many brokers are left of how many in each kind of group.
-type Told = (Sending, Messages, Vec<(u32, u32)>);
+/// The effect on producers and on messages, and the remaining and total brokers of each kind of group.
+type Summary = (Sending, Messages, Vec<(u32, u32)>);
 
-/// Returns what comes of a loss.
-fn without(stream: &str, loss: &Loss) -> Result<Told, String> {
+/// Returns the outcome of a failure, or the error message.
+fn outcome_of(stream: &str, loss: &Loss) -> Result<Summary, String> {
     let mut sources = Sources::default();
     let file = sources.add("all.yaml", stream);
     let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(loss));
     let Some(outcome) = report.value.and_then(|all| all.into_iter().next()) else {
-        let found = report.diagnostics.iter().next().unwrap();
-        return Err(format!("{}: {}", found.message, found.notes.join(", ")));
+        let error = report.diagnostics.iter().next().unwrap();
+        return Err(format!("{}: {}", error.message, error.notes.join(", ")));
     };
-    let left = outcome.groups.iter().map(|fate| (fate.left, fate.brokers)).collect();
+    let left = outcome.groups.iter().map(|group| (group.left, group.brokers)).collect();
     Ok((outcome.sending, outcome.messages, left))
 }
 
@@ -23,25 +23,25 @@ fn named(names: &[&str]) -> Loss {
     Loss::Named(names.iter().map(|name| (*name).to_owned()).collect())
 }
 
-/// A StatefulSet of brokers whose Pods keep away from all of this label, with its messages in a claim.
+/// A broker StatefulSet that stores its messages in a PVC, with optional Pod anti-affinity.
 struct Brokers {
     name: &'static str,
     replicas: &'static str,
-    /// Its `broker.conf`; none when the command names no file.
+    /// Its `broker.conf`; `None` if the command names no file.
     conf: Option<&'static str>,
-    /// Lines of the container.
+    /// Extra YAML lines for the container.
     container: &'static str,
-    is_apart: bool,
+    has_anti_affinity: bool,
 }
 
-const BROKERS: Brokers = Brokers { name: "b", replicas: "2", conf: None, container: "", is_apart: true };
+const BROKERS: Brokers = Brokers { name: "b", replicas: "2", conf: None, container: "", has_anti_affinity: true };
 
 impl Brokers {
     fn stream(&self) -> String {
-        let Self { name, replicas, conf, container, is_apart } = self;
+        let Self { name, replicas, conf, container, has_anti_affinity } = self;
         let lines = conf.unwrap_or_default().replace(' ', "\n    ");
         let command = if conf.is_some() { "sh, mqbroker, -c, /conf/broker.conf" } else { "sh, mqbroker" };
-        let rule = if *is_apart {
+        let rule = if *has_anti_affinity {
             "      affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
              kubernetes.io/hostname, labelSelector: {matchLabels: {app: mq}}}]}}\n"
         } else {
@@ -79,11 +79,11 @@ spec:
 }
 
 #[test]
-fn masters_of_their_own_take_the_messages_of_one_another() {
+fn independent_masters_accept_messages_when_one_fails() {
     use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
-    let one = |name, replicas, conf| Brokers { name, replicas, conf, ..BROKERS }.stream();
-    let two = one("a", "1", Some("brokerName=a")) + &one("b", "1", Some("brokerName=b"));
+    let brokers = |name, replicas, conf| Brokers { name, replicas, conf, ..BROKERS }.stream();
+    let two = brokers("a", "1", Some("brokerName=a")) + &brokers("b", "1", Some("brokerName=b"));
     for (stream, loss, sending, messages, left) in [
         (BROKERS.stream(), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
         (BROKERS.stream(), Loss::TwoNodes, Stops, Lost, &[(0, 1)]),
@@ -91,17 +91,17 @@ fn masters_of_their_own_take_the_messages_of_one_another() {
         (BROKERS.stream(), named(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
         (BROKERS.stream(), named(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
         (Brokers { replicas: "3", ..BROKERS }.stream(), Loss::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (Brokers { is_apart: false, ..BROKERS }.stream(), Loss::OneNode, Stops, Lost, &[(0, 1)]),
-        (one("b", "2", Some("brokerRole=ASYNC_MASTER")), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (Brokers { has_anti_affinity: false, ..BROKERS }.stream(), Loss::OneNode, Stops, Lost, &[(0, 1)]),
+        (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two.clone(), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two, named(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (one("b", "1", None), Loss::OneNode, Stops, Lost, &[(0, 1)]),
-        // A number in quotes is one; three brokers with one file are one broker three times.
-        (one("b", "'2'", None), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (one("b", "'3'", Some("brokerName=a")), Loss::OneNode, Stops, Lost, &[(2, 3)]),
-        (one("b", "2", None), named(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (brokers("b", "1", None), Loss::OneNode, Stops, Lost, &[(0, 1)]),
+        // A quoted `replicas` is accepted. Three Pods that share one config file register as the same broker.
+        (brokers("b", "'2'", None), Loss::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (brokers("b", "'3'", Some("brokerName=a")), Loss::OneNode, Stops, Lost, &[(2, 3)]),
+        (brokers("b", "2", None), named(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
     ] {
-        assert_eq!(without(&stream, &loss), Ok((sending, messages, left.to_vec())), "without {loss:?}: {stream}");
+        assert_eq!(outcome_of(&stream, &loss), Ok((sending, messages, left.to_vec())), "without {loss:?}: {stream}");
     }
 }
 
@@ -109,55 +109,57 @@ fn masters_of_their_own_take_the_messages_of_one_another() {
 fn a_group_can_be_in_several_stateful_sets_in_any_order() {
     use Messages::Kept;
     use Sending::{GoesOn, Stops};
-    let one = |name, conf| Brokers { name, replicas: "1", conf: Some(conf), ..BROKERS }.stream();
+    let brokers = |name, conf| Brokers { name, replicas: "1", conf: Some(conf), ..BROKERS }.stream();
     let (master, replica) = (
-        one("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2"),
-        one("r", "brokerName=a brokerRole=SLAVE brokerId=1"),
+        brokers("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2"),
+        brokers("r", "brokerName=a brokerRole=SLAVE brokerId=1"),
     );
     for stream in [format!("{master}{replica}"), format!("{replica}{master}")] {
-        assert_eq!(without(&stream, &named(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
-        assert_eq!(without(&stream, &Loss::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
+        assert_eq!(outcome_of(&stream, &named(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
+        assert_eq!(outcome_of(&stream, &Loss::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{stream}");
     }
-    let loose = stream_of("m", "brokerName=a brokerId=0") + &stream_of("r", "brokerName=a brokerId=1 brokerRole=SLAVE");
-    assert_eq!(without(&loose, &named(&["r-0"])), Ok((GoesOn, Kept, vec![(1, 2)])));
+    let asynchronous =
+        single_broker("m", "brokerName=a brokerId=0") + &single_broker("r", "brokerName=a brokerId=1 brokerRole=SLAVE");
+    assert_eq!(outcome_of(&asynchronous, &named(&["r-0"])), Ok((GoesOn, Kept, vec![(1, 2)])));
 }
 
-fn stream_of(name: &'static str, conf: &'static str) -> String {
+fn single_broker(name: &'static str, conf: &'static str) -> String {
     Brokers { name, replicas: "1", conf: Some(conf), ..BROKERS }.stream()
 }
 
-/// A script names the groups of each Pod; only the role of a whole StatefulSet stands in the manifest.
-fn by_script(name: &'static str, replicas: &'static str, told: &str) -> String {
+/// Returns brokers whose `brokerName` a script sets. The manifest has only the role of the whole StatefulSet.
+fn named_by_script(name: &'static str, replicas: &'static str, env: &str) -> String {
     let stream =
         Brokers { name, replicas, conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"), ..BROKERS }.stream();
     let stream = stream.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
-    // One ConfigMap for all of them.
+    // All StatefulSets share one ConfigMap.
     stream.replace("configMap: {name: r}", "configMap: {name: m}").replace(
         "        volumeMounts:",
-        &format!("        ports: [{{containerPort: 10911}}]\n        env: [{told}]\n        volumeMounts:"),
+        &format!("        ports: [{{containerPort: 10911}}]\n        env: [{env}]\n        volumeMounts:"),
     )
 }
 
 #[test]
-fn groups_that_a_script_names_are_those_of_their_ids() {
+fn brokers_named_by_a_script_are_grouped_by_broker_id() {
     use Messages::Wait;
     use Sending::{GoesOn, Stops};
-    let told = |id, role| {
+    let env = |id, role| {
         format!("{{name: ROCKETMQ_CONF_brokerId, value: '{id}'}}, {{name: ROCKETMQ_CONF_brokerRole, value: {role}}}")
     };
-    let both = |count| by_script("m", count, &told(0, "ASYNC_MASTER")) + &by_script("r", count, &told(1, "SLAVE"));
-    assert_eq!(without(&both("1"), &named(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
-    assert_eq!(without(&both("2"), &named(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
-    let silent = by_script("m", "2", "");
-    let why = without(&silent, &Loss::OneNode).unwrap_err();
+    let both =
+        |count| named_by_script("m", count, &env(0, "ASYNC_MASTER")) + &named_by_script("r", count, &env(1, "SLAVE"));
+    assert_eq!(outcome_of(&both("1"), &named(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
+    assert_eq!(outcome_of(&both("2"), &named(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
+    let without_env = named_by_script("m", "2", "");
+    let why = outcome_of(&without_env, &Loss::OneNode).unwrap_err();
     assert!(why.contains("the config file with `brokerName` is not known: its command starts no program"), "{why}");
 }
 
 #[test]
-fn the_operator_says_what_it_makes() {
+fn operator_resources_are_assessed_from_their_spec() {
     use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
-    let of = |spec: &str| {
+    let resource = |spec: &str| {
         format!("apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: {{name: b}}\nspec: {{{spec}}}\n")
     };
     for (spec, loss, want) in [
@@ -165,23 +167,23 @@ fn the_operator_says_what_it_makes() {
         ("size: 1, replicaPerGroup: 1, storageMode: EmptyDir", named(&["b-0-master-0"]), (Stops, Lost, vec![(1, 2)])),
         ("size: 2, storageMode: StorageClass", named(&["b-1-master-0"]), (GoesOn, Wait, vec![(1, 1), (0, 1)])),
     ] {
-        assert_eq!(without(&of(spec), &loss), Ok(want), "{spec}");
+        assert_eq!(outcome_of(&resource(spec), &loss), Ok(want), "{spec}");
     }
 }
 
 #[test]
-fn what_is_in_no_volume_is_lost() {
+fn store_outside_a_volume_is_lost() {
     let stored = Brokers { replicas: "1", ..BROKERS }.stream();
-    let lost = |stream: &str| without(stream, &named(&["b-0"])).map(|(_, messages, _)| messages);
-    let away = stored.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
+    let lost = |stream: &str| outcome_of(stream, &named(&["b-0"])).map(|(_, messages, _)| messages);
+    let misplaced = stored.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
     assert_eq!(lost(&stored), Ok(Messages::Wait));
-    assert_eq!(lost(&away), Ok(Messages::Lost));
-    // The file of the image says nothing of /data, whatever is mounted elsewhere.
+    assert_eq!(lost(&misplaced), Ok(Messages::Lost));
+    // The image's default config does not use /data, regardless of the mounted file.
     let unread = Brokers { replicas: "1", conf: Some("storePathRootDir=/data"), ..BROKERS }.stream();
     let unread = unread.replace("/home/rocketmq/store", "/data").replace("-c, /conf/", "-c, ../conf/");
     assert_eq!(lost(&unread), Ok(Messages::Lost));
-    // A copy of the official image has its home.
-    let copy = away.replace("apache/rocketmq:5.3.0", "registry.example/mq/rocketmq:5.3.0");
+    // A mirror of the official image has the same home directory.
+    let copy = misplaced.replace("apache/rocketmq:5.3.0", "registry.example/mq/rocketmq:5.3.0");
     let known = copy.replace("[sh, mqbroker]", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]");
     assert_eq!(lost(&known), Ok(Messages::Lost));
     assert!(lost(&copy).unwrap_err().contains("`storePathRootDir` does not say where its messages lie"));

@@ -1,0 +1,183 @@
+//! Loads input files for analysis: classifies each file, parses it once, and runs discovery on the manifests.
+//!
+//! Lint, connectivity, survival and the diagram all start from [`load`]. `plan` and `post-render` feed a [`Finder`]
+//! themselves, because they must not keep every parsed document in memory.
+
+use std::collections::BTreeSet;
+
+use super::discovery::{ConfigText, Finder, Found, Workload};
+use super::lint::{self, Left};
+use crate::cluster::{Fact, Role};
+use crate::diagnostic::Diagnostics;
+use crate::diagnostic::source::{Location, SourceId, Sources, Span};
+use crate::k8s::documents::{self, Document, is_manifest};
+use crate::yaml::{Entry, Mapping, Node, mapping};
+
+/// Parsed input files, and the RocketMQ components in them.
+#[derive(Default)]
+pub(crate) struct Loaded<'a> {
+    /// What the input consists of, in input order.
+    pub(crate) items: Vec<Item>,
+    /// The valid documents of all manifest files, indexed by `Place::document`.
+    pub(crate) documents: Vec<Document<'a>>,
+    /// The tree of each document. One more can follow: the ConfigMap that was generated from `config_files`.
+    pub(crate) trees: Vec<Node>,
+    /// Standalone config files such as `broker.conf`, each with the role that reads it.
+    pub(crate) config_files: Vec<(Role, ConfigText)>,
+    pub(crate) inventory: Found,
+}
+
+/// One document of a manifest file, or a whole file of another type.
+pub(crate) enum Item {
+    /// A manifest, by its index in [`Loaded::documents`].
+    Manifest(usize),
+    /// A kustomize patch. Discovery skips it, because it is an incomplete workload.
+    Patch,
+    /// A file or document that is not valid YAML.
+    Invalid(Diagnostics),
+    /// Valid YAML without a Kubernetes object, with its documents: values of `rmq` or of another chart.
+    Values(SourceId, Vec<Node>),
+    /// A file in [`Loaded::config_files`].
+    ConfigFile,
+    /// An ACL file such as `plain_acl.yml`.
+    AclFile(Box<ConfigText>),
+    /// A file that has to be rendered first, such as a Helm template.
+    Skipped(SourceId, Left),
+}
+
+/// Loads files of any type. Their manifests are analysed together.
+pub(crate) fn load<'a>(sources: &'a Sources, files: &[SourceId]) -> Loaded<'a> {
+    let mut loaded = Loaded::default();
+    for file in files {
+        loaded.add_file(sources, *file);
+    }
+    loaded.run_discovery();
+    loaded
+}
+
+/// Treats every file as manifests, and returns the inventory with the parsed documents.
+///
+/// Unlike [`load`], this does not classify files, and it drops invalid documents and patches silently.
+pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Found, Vec<Node>) {
+    let (mut finder, mut trees) = (Finder::default(), Vec::new());
+    for document in files.iter().filter_map(|file| documents::split(*file, sources.text(*file)).ok()).flatten() {
+        let Some(tree) = document.read().ok().filter(|tree| !lint::is_patch(tree)) else { continue };
+        finder.look(trees.len(), &document, &tree);
+        trees.push(tree);
+    }
+    (finder.finish(&mut |index| trees.get(index).cloned()), trees)
+}
+
+impl<'a> Loaded<'a> {
+    /// Returns what [`discover`] returns for the same files, or `None` if [`load`] read some of them differently.
+    pub(crate) fn into_discovered(self) -> Option<(Found, Vec<Node>)> {
+        let is_same = self.items.iter().all(|item| matches!(item, Item::Manifest(_) | Item::Invalid(_)));
+        is_same.then_some((self.inventory, self.trees))
+    }
+
+    /// Removes and returns each workload that a later document of the same file redefines, the last one first.
+    ///
+    /// `kubectl apply` keeps the last definition too. Items of a `List` are not removed.
+    pub(crate) fn remove_overridden(&mut self) -> Vec<Workload> {
+        let mut defined = BTreeSet::new();
+        let is_overridden = |workload: &&Workload| {
+            workload.place.path.steps().is_empty()
+                && !defined.insert((workload.identity.key(), workload.location.map(|location| location.source)))
+        };
+        let overridden: Vec<Workload> = self.inventory.workloads.iter().rev().filter(is_overridden).cloned().collect();
+        if !overridden.is_empty() {
+            let mut indexes = BTreeSet::new();
+            indexes.extend(overridden.iter().map(|workload| workload.place.document));
+            self.items.retain(|item| !matches!(item, Item::Manifest(index) if indexes.contains(index)));
+            self.run_discovery();
+        }
+        overridden
+    }
+
+    fn add_file(&mut self, sources: &'a Sources, file: SourceId) {
+        let (name, text) = (sources.get(file).map_or("", |source| &source.name), sources.text(file));
+        if sources.get(file).is_some() && self.add_config_file(file, name, text) {
+            return;
+        }
+        let documents = match documents::split(file, text) {
+            Ok(documents) => documents,
+            Err(errors) => return self.items.push(Item::Invalid(errors)),
+        };
+        let parsed: Vec<Result<Node, Diagnostics>> = documents.iter().map(Document::read).collect();
+        let only_tree = if let [Ok(tree)] = parsed.as_slice() { Some(tree) } else { None };
+        let has_errors = parsed.iter().any(Result::is_err);
+        let is_object = |tree: &Node| is_manifest(tree) || lint::is_config_map_without_kind(tree);
+        let is_values = !has_errors && !parsed.iter().flatten().any(is_object);
+        // Some Helm templates are valid YAML before they are rendered.
+        let may_be_template = name.split(['/', '\\']).any(|segment| segment == "templates") && text.contains("{{");
+        if (is_values || has_errors || may_be_template)
+            && let Some(reason) = Left::of(text, only_tree)
+        {
+            return self.items.push(Item::Skipped(file, reason));
+        }
+        if is_values {
+            return self.items.push(Item::Values(file, parsed.into_iter().flatten().collect()));
+        }
+        for (document, tree) in documents.into_iter().zip(parsed) {
+            match tree {
+                Ok(tree) => {
+                    self.items.push(if lint::is_patch(&tree) { Item::Patch } else { Item::Manifest(self.trees.len()) });
+                    self.documents.push(document);
+                    self.trees.push(tree);
+                }
+                // An invalid document cannot be redacted, so its errors show no excerpt.
+                Err(errors) => {
+                    self.items.push(Item::Invalid(errors.iter().map(|error| error.clone().secret()).collect()));
+                }
+            }
+        }
+    }
+
+    /// Adds a RocketMQ config file or ACL file. Returns false for any other file.
+    fn add_config_file(&mut self, file: SourceId, name: &str, text: &str) -> bool {
+        let location = Some(Location { source: file, span: Span::new(0, text.len()) });
+        let config =
+            ConfigText::new(name, Fact { value: text.to_owned(), field: name.to_owned(), location, section: None });
+        if lint::is_accounts_file(text) {
+            self.items.push(Item::AclFile(Box::new(config)));
+            return true;
+        }
+        let Some(role) = lint::config_alone(&config) else { return false };
+        self.items.push(Item::ConfigFile);
+        self.config_files.push((role, config));
+        true
+    }
+
+    fn run_discovery(&mut self) {
+        // Frees the result of an earlier run, and its generated ConfigMap.
+        self.inventory = Found::default();
+        self.trees.truncate(self.documents.len());
+        let mut finder = Finder::default();
+        for item in &self.items {
+            if let Item::Manifest(index) = *item
+                && let Some((document, tree)) = self.documents.get(index).zip(self.trees.get(index))
+            {
+                finder.look(index, document, tree);
+            }
+        }
+        // If exactly one mounted ConfigMap is missing, assume that a `configMapGenerator` builds it from the files.
+        if !self.config_files.is_empty()
+            && let [missing] = finder.missing_maps().as_slice()
+        {
+            finder.add_map(self.trees.len(), missing.clone());
+            self.trees.push(generate_config_map(&self.config_files));
+        }
+        self.inventory = finder.finish(&mut |index| self.trees.get(index).cloned());
+    }
+}
+
+/// Builds the `data` of a ConfigMap as kustomize does: each key is a file name without its directory.
+fn generate_config_map(files: &[(Role, ConfigText)]) -> Node {
+    let mut data = Mapping::new();
+    for (_, file) in files {
+        let key = file.key.rsplit(['/', '\\']).next().unwrap_or_default().to_owned();
+        let value = Node { value: file.text.value.as_str().into(), location: file.text.location };
+        data.insert(Entry { key, key_location: value.location, value });
+    }
+    Node::generated(mapping([("data", data.into())]))
+}

@@ -1,0 +1,83 @@
+//! Determines whether the inputs describe a cluster with values or with manifests.
+
+use super::expand;
+use crate::cluster::RequestedRelease;
+use crate::diagnostic::source::{SourceId, Sources};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::k8s::documents::{self, Identity, is_manifest};
+use crate::values::{self, Input};
+
+pub(super) enum InputKind {
+    Values(Vec<Input>),
+    /// The `RocketMQCluster` objects of a stream that match the request, or all of them if none does. Never empty.
+    Clusters(Vec<(Identity, Input)>),
+    Manifests(Vec<SourceId>),
+}
+
+/// Classifies the inputs. In the `helm template` output of the `rmq` chart, the `RocketMQCluster` document is the
+/// values.
+pub(super) fn classify_inputs(
+    sources: &Sources,
+    inputs: &[Input],
+    release: &RequestedRelease,
+) -> Result<InputKind, Diagnostics> {
+    let files = manifest_files(sources, inputs)?;
+    let mut clusters: Vec<(Identity, Input)> = files.iter().flat_map(|file| cluster_objects(sources, *file)).collect();
+    let is_requested = |(identity, _): &(Identity, Input)| {
+        release.name.as_ref().is_none_or(|name| *name == identity.name)
+            && (release.namespace.is_none() || identity.namespace.is_none() || release.namespace == identity.namespace)
+    };
+    if clusters.iter().any(is_requested) {
+        clusters.retain(is_requested);
+    }
+    Ok(match (clusters.is_empty(), files.is_empty()) {
+        (false, _) => InputKind::Clusters(clusters),
+        (true, true) => InputKind::Values(inputs.to_vec()),
+        (true, false) => InputKind::Manifests(files),
+    })
+}
+
+fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> {
+    let mut clusters = Vec::new();
+    for document in expand::candidate_documents(sources, file) {
+        let document_input = expand::document_input(&document);
+        let Ok(node) = document.read() else {
+            // Loading it reports the error.
+            clusters.push((Identity::default(), document_input));
+            continue;
+        };
+        for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == values::KIND) {
+            let is_root = std::ptr::eq(object.node, &raw const node);
+            let input =
+                if is_root { document_input.clone() } else { Input::Item { source: file, node: object.node.clone() } };
+            clusters.push((object.identity, input));
+        }
+    }
+    clusters
+}
+
+/// Returns the warning that only one of several clusters is described.
+pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], shown: &Identity) -> Diagnostics {
+    let message = say!("the input has {} independent clusters: showing {}", clusters.len(), shown);
+    let warning =
+        Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(say!("select a cluster with `-n` or its name"));
+    if clusters.len() > 1 { warning.into() } else { Diagnostics::new() }
+}
+
+/// Returns the inputs that contain manifests: all or none, because mixing them with values is an error.
+pub(super) fn manifest_files(sources: &Sources, inputs: &[Input]) -> Result<Vec<SourceId>, Diagnostics> {
+    let file = |input: &Input| if let Input::File(file) = input { Some(*file) } else { None };
+    let files: Vec<SourceId> =
+        inputs.iter().filter_map(file).filter(|file| contains_manifests(sources, *file)).collect();
+    if !files.is_empty() && files.len() < inputs.len() {
+        let error = Diagnostic::error(code::CONTRADICTION, "values have no effect on manifests");
+        return Err(error.help("give either the manifests, or all values from which they were made").into());
+    }
+    Ok(files)
+}
+
+/// A file with only a `RocketMQCluster` document counts too: [`classify_inputs`] then reads it as values.
+fn contains_manifests(sources: &Sources, file: SourceId) -> bool {
+    let documents = documents::split(file, sources.text(file)).unwrap_or_default();
+    documents.iter().any(|document| document.read().is_ok_and(|node| is_manifest(&node)))
+}

@@ -1,0 +1,149 @@
+//! Applies the user's patches to the rendered objects.
+
+use std::collections::BTreeSet;
+
+use super::agent;
+use crate::cluster::Cluster;
+use crate::diagnostic::source::{Sources, Span};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
+use crate::k8s::patch::{Patch, Target};
+use crate::k8s::view::{Container, PodSpec};
+use crate::render::{self, Component, Rendered};
+use crate::yaml::edit::{self, between};
+use crate::yaml::{self, Duplicates, Node, Value, write};
+
+/// Applies every patch of a cluster to its objects.
+///
+/// # Diagnostics
+///
+/// `PATCH_WITHOUT_TARGET`, those of [`Patch::apply`], and the schema errors of each changed object.
+pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics {
+    let mut diagnostics = Diagnostics::new();
+    // The original and the current tree of each patched object.
+    let mut trees: Vec<Option<(Node, Node)>> = objects.iter().map(|_| None).collect();
+    for patch in &cluster.patches {
+        let mut was_used = false;
+        for (object, tree) in objects.iter().zip(&mut trees).filter(|(object, _)| matches_target(object, &patch.target))
+        {
+            was_used = true;
+            let first = || read(&object.text).map(|node| (node.clone(), node));
+            let Some((before, current)) = tree.take().or_else(first) else { continue };
+            let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
+            if object.is_agent() && patch.target.name.is_none() {
+                *tree = Some((before, agent::with_metadata_of(current, report.value.as_ref())));
+                continue;
+            }
+            diagnostics.extend(report.diagnostics);
+            *tree = Some((before, report.value.unwrap_or(current)));
+        }
+        if !was_used {
+            diagnostics.extend(check_target_exists(cluster, patch, objects));
+        }
+    }
+    let former_names: BTreeSet<String> = objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect();
+    let stale =
+        cluster.processes().filter(|process| agent::needs_rename(&process.workload.extra_volumes, &former_names));
+    let stale_roles: Vec<_> = stale.map(|process| Some(process.role)).collect();
+    for (object, tree) in objects.iter_mut().zip(trees) {
+        let is_stale = stale_roles.contains(&object.component.role()) && object.text.contains("\n      volumes:\n");
+        let unpatched = || read(is_stale.then_some(&object.text)?).map(|node| (node.clone(), node));
+        let Some((before, mut after)) = tree.or_else(unpatched) else { continue };
+        agent::restore(&before, &mut after);
+        agent::follow_renames(&mut after, &former_names);
+        diagnostics.extend(check_schema(&after));
+        object.text = patched_text(&object.text, &before, &after);
+        object.rename_job();
+    }
+    diagnostics.sort();
+    diagnostics
+}
+
+pub(super) fn matches_target(object: &Rendered, target: &Target) -> bool {
+    let matches_field =
+        |expected: &Option<String>, actual: &str| expected.as_ref().is_none_or(|expected| expected == actual);
+    let is_component = target.component.as_ref().is_none_or(|value| object.component.is_meant_by(value));
+    matches_field(&target.kind, object.kind)
+        && target.name.as_ref().is_none_or(|name| object.is_named(name))
+        && is_component
+}
+
+/// Parses a rendered object without locations, which would be mistaken for locations in the values.
+pub(super) fn read(text: &str) -> Option<Node> {
+    let source = Sources::new().add("", "");
+    let mut node = yaml::parse(source, text, Span::new(0, text.len()), Duplicates::Refuse).ok()?;
+    clear_locations(&mut node);
+    Some(node)
+}
+
+fn clear_locations(node: &mut Node) {
+    node.location = None;
+    match &mut node.value {
+        Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| {
+            entry.key_location = None;
+            clear_locations(&mut entry.value);
+        }),
+        Value::Sequence(items) => items.iter_mut().for_each(clear_locations),
+        _ => {}
+    }
+}
+
+/// Returns the patched text, edited in place where possible.
+fn patched_text(text: &str, before: &Node, after: &Node) -> String {
+    match edit::plan_all(text, before, &between(before, after), after) {
+        Ok(edits) => edit::apply(text, &edits),
+        Err(_) => write::document(after),
+    }
+}
+
+fn check_schema(object: &Node) -> Diagnostics {
+    let with_help = |error: &Diagnostic| match &error.help {
+        Some(_) => error.clone(),
+        None => error.clone().help("write it as the Kubernetes API describes this field"),
+    };
+    crate::k8s::schema::check(object).iter().map(with_help).collect()
+}
+
+/// Reports a patch that matches no object. The smoke test is rendered only on request, but is always a valid target.
+fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -> Diagnostics {
+    let all = match render::render(cluster, &["smoke-test".to_owned()]) {
+        Ok(all) => all,
+        Err(error) => return error,
+    };
+    if all.iter().any(|object| matches_target(object, &patch.target)) {
+        return Diagnostics::new();
+    }
+    let Target { kind, name, component } = &patch.target;
+    let fields = [("kind", kind), ("name", name), ("component", component)];
+    let given: Vec<String> =
+        fields.iter().filter_map(|(key, value)| Some(format!("{key} `{}`", value.as_ref()?))).collect();
+    let message = say!("no object of the cluster has {}", given.join(" and "));
+    let field = format!("{}.target", patch.path);
+    let help =
+        did_you_mean(&patch.target, objects).unwrap_or_else(|| "list the objects with `rmq render -o name`".into());
+    Diagnostic::error(code::PATCH_WITHOUT_TARGET, message).at(patch.location).path(field).help(help).into()
+}
+
+/// Suggests a correction for the first field of the target that matches no object.
+fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Sentence> {
+    let suggest = |value: &Option<String>, candidates: Vec<&str>| {
+        let value = value.as_ref().filter(|value| !candidates.contains(&value.as_str()))?;
+        nearest(value, candidates).map(|suggestion| say!("did you mean `{}`?", suggestion))
+    };
+    let kinds = objects.iter().map(|object| object.kind).collect();
+    let names = objects.iter().map(|object| object.name.as_str()).collect();
+    suggest(&target.kind, kinds)
+        .or_else(|| suggest(&target.name, names))
+        .or_else(|| suggest(&target.component, Component::words().collect()))
+}
+
+/// Returns the images of the containers in an object, each with the name of its component.
+pub(super) fn images(object: &Rendered) -> Vec<(String, String)> {
+    let mut images = Vec::new();
+    let mut pending: Vec<Node> = read(&object.text).into_iter().collect();
+    while let Some(node) = pending.pop() {
+        let references = PodSpec::new(&node).all_containers().filter_map(Container::image);
+        images.extend(references.map(|image| (object.component.label().to_owned(), image.to_owned())));
+        pending.extend(["spec", "template"].iter().filter_map(|key| node.get(key).cloned()));
+    }
+    images
+}
