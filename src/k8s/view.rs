@@ -8,7 +8,7 @@ use std::ops::Deref;
 
 use crate::yaml::{FieldPath, Node, Value};
 
-/// The path to the Pod spec in a Deployment, StatefulSet, DaemonSet, `ReplicaSet` or Job.
+/// The path to the Pod spec in a Deployment, StatefulSet, `DaemonSet`, `ReplicaSet` or Job.
 pub(crate) const POD_SPEC: [&str; 3] = ["spec", "template", "spec"];
 
 /// The built-in kinds that contain a Pod spec.
@@ -100,6 +100,16 @@ impl<'a> PodSpec<'a> {
     /// Returns the init containers, then the regular containers. Ephemeral containers are not included.
     pub(crate) fn all_containers(self) -> impl Iterator<Item = Container<'a>> + Clone {
         self.init_containers().chain(self.containers())
+    }
+
+    /// Returns all containers, including ephemeral ones, each with its path. `path` is that of the Pod spec.
+    pub(crate) fn containers_with_paths(self, path: &FieldPath) -> Vec<(FieldPath, Container<'a>)> {
+        let mut containers = Vec::new();
+        for list in ["initContainers", "containers", "ephemeralContainers"] {
+            let items = self.0.items(list).iter().enumerate();
+            containers.extend(items.map(|(index, node)| (path.clone().key(list).index(index), Container(node))));
+        }
+        containers
     }
 
     pub(crate) fn volumes(self) -> &'a [Node] {

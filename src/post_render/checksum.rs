@@ -1,4 +1,4 @@
-//! `checksum`: a changed config file restarts the Pods that mount it.
+//! `checksum`: annotates the Pod template with a hash of its `ConfigMaps`, so that a config change restarts the Pods.
 
 use crate::diagnostic::say;
 use std::cell::RefCell;
@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::subject::Subject;
-use super::{Context, Extent, Pass, Steps, pod};
+use super::{Context, Extent, Pass, Steps};
 use crate::analysis::discovery::volume::{self, Mount, Volume};
 use crate::analysis::discovery::{ConfigMap, Place, Variables, Workload};
 use crate::k8s::digest;
 use crate::k8s::documents::{Identity, Object};
+use crate::k8s::view::{Container, WorkloadKind};
 use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 
 pub(super) const PASS: Pass = Pass {
@@ -24,9 +25,9 @@ pub(super) const PASS: Pass = Pass {
 const ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::of(context, object) else { return };
+    let Some(subject) = Subject::new(context, object) else { return };
     let workload = subject.workload;
-    if workload.identity.kind == "Pod" {
+    if workload.kind() == Some(WorkloadKind::Pod) {
         return;
     }
     let mounts = mounts(&subject);
@@ -47,25 +48,25 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let mut path = subject.path.clone();
     path.pop();
     let annotations = path.key("metadata").key("annotations");
-    let own = object.node.at(&annotations).and_then(|all| all.get(ANNOTATION));
+    let existing = object.node.at(&annotations).and_then(|all| all.get(ANNOTATION));
     let is_restarted = workload.is_reloaded || has_hash(object.node, &annotations);
-    if own.is_none() && !is_changed && is_restarted {
+    if existing.is_none() && !is_changed && is_restarted {
         return;
     }
     steps.set(annotations.key(ANNOTATION), hash, subject.effect);
 }
 
-/// The keys of a `ConfigMap` that Pods mount; nothing for all of them.
+/// The mounted keys of a `ConfigMap`; `None` for all keys.
 type Keys = Option<BTreeSet<String>>;
 
-/// What the passes before this one make of some `ConfigMaps`.
+/// The hash of some `ConfigMaps` after the previous passes, and whether those passes changed them.
 #[derive(Clone, Debug)]
 struct Checksum {
     hash: String,
     is_changed: bool,
 }
 
-/// What was worked out before, by the places of the `ConfigMaps`: many workloads can mount the same.
+/// A cache of files and hashes by `ConfigMap` position, because many workloads can mount the same ones.
 #[derive(Debug, Default)]
 pub struct Checksums {
     files: RefCell<BTreeMap<Place, Rc<Files>>>,
@@ -73,27 +74,27 @@ pub struct Checksums {
 }
 
 fn checksum(context: &Context<'_>, maps: Vec<(&ConfigMap, Keys)>) -> Checksum {
-    let files: Vec<Rc<Files>> = maps.iter().map(|(map, _)| Files::known(context, map)).collect();
+    let files: Vec<Rc<Files>> = maps.iter().map(|(map, _)| Files::cached(context, map)).collect();
     let mounted: Vec<(Place, Keys)> = maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
-    if let Some(known) = context.checksums.hashes.borrow().get(&mounted) {
-        return known.clone();
+    if let Some(cached) = context.checksums.hashes.borrow().get(&mounted) {
+        return cached.clone();
     }
-    let chosen =
-        files.iter().zip(&mounted).map(|(files, (_, keys))| (files.name.as_str(), files.chosen(keys.as_ref())));
-    let chosen: Vec<(&str, Vec<&File>)> = chosen.collect();
-    let is_changed = chosen.iter().flat_map(|(_, files)| files).any(|file| file.is_changed);
-    let checksum = Checksum { hash: hash(&chosen), is_changed };
+    let selected =
+        files.iter().zip(&mounted).map(|(files, (_, keys))| (files.name.as_str(), files.selected(keys.as_ref())));
+    let selected: Vec<(&str, Vec<&File>)> = selected.collect();
+    let is_changed = selected.iter().flat_map(|(_, files)| files).any(|file| file.is_changed);
+    let checksum = Checksum { hash: hash(&selected), is_changed };
     context.checksums.hashes.borrow_mut().insert(mounted, checksum.clone());
     checksum
 }
 
-/// Returns what every container of the Pods mounts.
+/// Returns the mounts of all containers in the Pod.
 fn mounts(subject: &Subject<'_>) -> Vec<Mount> {
-    let of = |(_, container): (FieldPath, &Node)| {
-        let variables = Variables::of(container);
-        volume::mounts(container, |text| variables.expanded(text))
+    let mounts_of = |(_, container): (FieldPath, Container<'_>)| {
+        let variables = Variables::of(&container);
+        volume::mounts(&container, |text| variables.expanded(text))
     };
-    pod::containers(&subject.path, subject.spec).into_iter().flat_map(of).collect()
+    subject.spec.containers_with_paths(&subject.path).into_iter().flat_map(mounts_of).collect()
 }
 
 /// Returns the `ConfigMaps` that the Pods mount, by name, with their keys.
@@ -111,17 +112,17 @@ fn mounted<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, Ke
     names
 }
 
-/// Returns true when the chart has a hash of its own, which restarts the Pods as well.
+/// Returns true if the chart has its own checksum annotation, which already restarts the Pods.
 fn has_hash(object: &Node, annotations: &FieldPath) -> bool {
     let entries = object.at(annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     entries.into_iter().any(|entry| entry.key.contains("checksum"))
 }
 
-/// The files of a `ConfigMap` as they leave.
+/// The files of a `ConfigMap` after the previous passes.
 #[derive(Debug)]
 struct Files {
     name: String,
-    /// In the order of keys: their order in the text restarts nothing.
+    /// Sorted by key, so that reordering the manifest causes no restart.
     files: Vec<File>,
 }
 
@@ -134,17 +135,17 @@ struct File {
 }
 
 impl Files {
-    fn known(context: &Context<'_>, map: &ConfigMap) -> Rc<Self> {
-        if let Some(known) = context.checksums.files.borrow().get(&map.place) {
-            return Rc::clone(known);
+    fn cached(context: &Context<'_>, map: &ConfigMap) -> Rc<Self> {
+        if let Some(cached) = context.checksums.files.borrow().get(&map.place) {
+            return Rc::clone(cached);
         }
-        let files = Rc::new(Self::of(context, map));
+        let files = Rc::new(Self::new(context, map));
         context.checksums.files.borrow_mut().insert(map.place.clone(), Rc::clone(&files));
         files
     }
 
-    /// Reads what the passes before this one make of a `ConfigMap`, wherever in the stream it stands.
-    fn of(context: &Context<'_>, map: &ConfigMap) -> Self {
+    /// Runs the previous passes on a `ConfigMap`, which may come before or after the workload in the input.
+    fn new(context: &Context<'_>, map: &ConfigMap) -> Self {
         let texts = map.entries.iter().filter(|entry| !entry.is_binary());
         let data = mapping(texts.map(|entry| (&entry.key, entry.text.value.as_str().into())));
         let binary = mapping(map.binary.iter().map(|(key, text)| (key, text.as_str().into())));
@@ -153,25 +154,25 @@ impl Files {
         let object = Object { identity, path: map.place.path.clone(), node: &node };
         let before: Vec<&'static Pass> =
             super::wanted(context.config).into_iter().take_while(|pass| pass.name != PASS.name).collect();
-        let there = Context { document: map.place.document, ..*context };
-        let plan = super::plan(&before, &there, &object);
+        let map_context = Context { document: map.place.document, ..*context };
+        let plan = super::plan(&before, &map_context, &object);
         let after = plan.changed().unwrap_or(&node);
         let file = |field: &str, entry: &Entry| {
             let text = entry.value.as_str().unwrap_or_default().to_owned();
             let old = node.get(field).and_then(|field| field.get(&entry.key)).and_then(Node::as_str);
             File { key: entry.key.clone(), is_changed: old != Some(&text), text }
         };
-        let of_field = |field: &'static str| {
+        let files_of = |field: &'static str| {
             let entries = after.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
             entries.map(move |entry| file(field, entry))
         };
-        let mut files: Vec<File> = ["data", "binaryData"].into_iter().flat_map(of_field).collect();
+        let mut files: Vec<File> = ["data", "binaryData"].into_iter().flat_map(files_of).collect();
         files.sort_by(|one, other| (&one.key, &one.text).cmp(&(&other.key, &other.text)));
         Self { name: map.identity.name.clone(), files }
     }
 
     /// Returns the files of these keys.
-    fn chosen(&self, keys: Option<&BTreeSet<String>>) -> Vec<&File> {
+    fn selected(&self, keys: Option<&BTreeSet<String>>) -> Vec<&File> {
         let Some(keys) = keys else { return self.files.iter().collect() };
         let file = |key: &String| self.files.get(self.files.binary_search_by(|file| file.key.cmp(key)).ok()?);
         keys.iter().filter_map(file).collect()
@@ -182,9 +183,9 @@ fn hash(all: &[(&str, Vec<&File>)]) -> String {
     let mut text = String::new();
     for (name, files) in all {
         let files = files.iter().flat_map(|file| [file.key.as_str(), file.text.as_str()]);
-        for part in [*name].into_iter().chain(files) {
-            // A length before each text keeps two texts apart that another cut would make equal.
-            text.extend([&part.len().to_string(), "\0", part]);
+        for item in [*name].into_iter().chain(files) {
+            // The length prefix keeps different splits of the same bytes distinct.
+            text.extend([&item.len().to_string(), "\0", item]);
         }
     }
     digest::hex(text.as_bytes())

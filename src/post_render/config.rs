@@ -1,4 +1,4 @@
-//! The configuration of post-rendering: which passes run, and what they are given.
+//! The post-render configuration: which passes run, and their settings.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ pub const API_VERSION: &str = values::API_VERSION;
 /// The `kind` of a configuration that is written as an object.
 pub const KIND: &str = "PostRenderConfig";
 
-/// What post-rendering does.
+/// The post-render configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[expect(missing_docs, reason = "the field table documents every value")]
@@ -27,7 +27,7 @@ pub struct Config {
     pub images: Images,
 }
 
-/// Where images come from.
+/// The settings of the `images` pass.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[expect(missing_docs, reason = "the field table documents every value")]
@@ -38,12 +38,14 @@ pub struct Images {
 }
 
 impl Images {
-    /// Returns the digest of a reference, however much of it is left to defaults: `nginx` is
+    /// Returns the configured digest for a reference. References are normalized first, so `nginx` matches
     /// `docker.io/library/nginx:latest`.
     pub fn digest(&self, reference: &str) -> Option<&str> {
-        let whole = |text| Reference::parse(text).map(|found| (found.repository(), found.tag.unwrap_or("latest")));
-        let wanted = whole(reference)?;
-        let (_, digest) = self.digests.iter().find(|(known, _)| whole(known).as_ref() == Some(&wanted))?;
+        let normalize =
+            |text| Reference::parse(text).map(|parsed| (parsed.repository(), parsed.tag.unwrap_or("latest")));
+        let normalized = normalize(reference)?;
+        let (_, digest) =
+            self.digests.iter().find(|(configured, _)| normalize(configured).as_ref() == Some(&normalized))?;
         Some(digest)
     }
 }
@@ -119,11 +121,11 @@ const DIGEST: Format = Format {
     },
 };
 
-/// Reads a configuration: plain fields, or an object of [`KIND`] with the fields under `spec`.
+/// Reads a configuration file: top-level fields, or an object of [`KIND`] with the fields under `spec`.
 ///
 /// # Diagnostics
 ///
-/// Those of reading one document, of single fields, and `WRONG_KIND` for another object.
+/// YAML errors, errors in individual fields, and `WRONG_KIND` for an object of another kind.
 pub fn load(sources: &Sources, source: SourceId) -> Report<Config> {
     let text = sources.text(source);
     Report::from(document(source, text)).and_then(|node| schema::read(FIELDS, &node, sources))
@@ -145,7 +147,7 @@ fn document(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
     }
 }
 
-/// Reads a configuration that is written as an object, out of a larger document.
+/// Reads a configuration object that is embedded in a larger document.
 ///
 /// # Diagnostics
 ///
@@ -154,10 +156,10 @@ pub fn read(object: &Node, sources: &Sources) -> Report<Config> {
     Report::from(spec(object)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
 
-/// Returns what stands under `spec`; whatever else an object has is for others to read.
+/// Returns the `spec` of a configuration object. Its other fields are for other tools.
 fn spec(node: &Node) -> Result<Node, Diagnostics> {
-    let is = |key: &str, want: &str| node.get(key).and_then(Node::as_str) == Some(want);
-    if is("apiVersion", API_VERSION) && is("kind", KIND) {
+    let has = |key: &str, expected: &str| node.get(key).and_then(Node::as_str) == Some(expected);
+    if has("apiVersion", API_VERSION) && has("kind", KIND) {
         return Ok(node.get("spec").cloned().unwrap_or_else(|| Node::generated(yaml::Mapping::new())));
     }
     let location = node.get("kind").or_else(|| node.get("apiVersion")).and_then(|node| node.location);

@@ -1,7 +1,7 @@
-//! `config-keys`: config files hold only what their version reads, and values as it reads them.
+//! `config-keys`: removes config keys that the RocketMQ version ignores, and corrects values that it misreads.
 //!
-//! What is taken out was ignored anyway. What is corrected is a value that is read today as it is corrected to, or a
-//! number that blanks made unreadable; where a correction would move a store, a name or an address, it is left alone.
+//! A correction either spells out how the value is already read, or removes whitespace that made it unreadable.
+//! No correction is made that would change a store path, a name or an address.
 
 use super::{Context, Effect, Extent, Pass, Steps};
 use crate::analysis::discovery::{Config, FileId, Found, Image, Part, Place};
@@ -23,8 +23,8 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// Keys that say which broker this is, where its messages lie and how it is reached: what they are today, others rely on.
-const RELIED_ON: [&str; 20] = [
+/// The keys for a broker's identity, store and addresses. Other components depend on their current effective values.
+const IDENTITY_KEYS: [&str; 20] = [
     "brokerClusterName",
     "brokerIP1",
     "brokerIP2",
@@ -47,8 +47,8 @@ const RELIED_ON: [&str; 20] = [
     "storePathBrokerIdentity",
 ];
 
-/// Keys by which messages are deleted.
-const DELETING: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileReservedTime"];
+/// The keys that control message retention.
+const RETENTION_KEYS: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileReservedTime"];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let place = Place { document: context.document, path: object.path.clone() };
@@ -60,14 +60,14 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
         match reader(context.found, file) {
-            Reader::Nobody => {}
+            Reader::None => {}
             Reader::Unknown(why) => steps.leave(say!("`{}` stays as it is: {}", key, why)),
             Reader::Known(kind, version) => {
-                let Some(corrected) = corrected(text, kind, version) else {
+                let Some(corrected) = correct(text, kind, version) else {
                     steps.leave(say!("`{}`, all of it: rmq does not know the keys of {}", key, version));
                     continue;
                 };
-                for (line, why) in corrected.left.iter().rev() {
+                for (line, why) in corrected.skipped.iter().rev() {
                     steps.leave(say!("`{}`, line {}: {}", key, line, why));
                 }
                 if corrected.text != text {
@@ -80,25 +80,25 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
 }
 
-/// Who reads a file.
+/// The programs that read a config file.
 enum Reader {
-    /// Nobody who is known.
-    Nobody,
-    /// Somebody, but not enough is known; why, as a clause.
+    /// No known program.
+    None,
+    /// A program about which too little is known, with the reason as a clause.
     Unknown(Sentence),
     /// Programs of one kind and version.
     Known(ConfigFile, Version),
 }
 
-fn reader(found: &Found, file: FileId) -> Reader {
-    let mut readers = found.readers(file);
-    let Some(first) = readers.next() else { return unread(found, file) };
+fn reader(inventory: &Found, file: FileId) -> Reader {
+    let mut readers = inventory.readers(file);
+    let Some(first) = readers.next() else { return without_reader(inventory, file) };
     let kind = match first.role {
         Role::Broker => ConfigFile::Broker,
         Role::NameServer => ConfigFile::NameServer,
         Role::Controller => ConfigFile::Controller,
         Role::Proxy => return Reader::Unknown("rmq changes no JSON inside a text".into()),
-        Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => return Reader::Nobody,
+        Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => return Reader::None,
     };
     let version = match official_version(first) {
         Ok(version) => version,
@@ -110,32 +110,32 @@ fn reader(found: &Found, file: FileId) -> Reader {
     Reader::Known(kind, version)
 }
 
-/// A file can be mounted and still not be the one that is read.
-fn unread(found: &Found, file: FileId) -> Reader {
-    match found.holder(file).map(|part| (part.role, &part.config)) {
+/// Classifies a file without a known reader. It may still be a template for the file that is read.
+fn without_reader(inventory: &Found, file: FileId) -> Reader {
+    match inventory.holder(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(why))) => {
             Reader::Unknown(say!("it may be another file that the {} reads, because {}", role.word(), why))
         }
-        _ => Reader::Nobody,
+        _ => Reader::None,
     }
 }
 
-/// Returns the version, where the tag of an official image names it: other images may read keys of their own.
-fn official_version(part: &Part) -> Result<Version, Sentence> {
-    let image = part.image().ok_or("its container has no image")?;
+/// Returns the version from the tag of an official image. Other images may read additional keys.
+fn official_version(component: &Part) -> Result<Version, Sentence> {
+    let image = component.image().ok_or("its container has no image")?;
     if !image.is_official() {
         return Err(say!("`{}` is no official image, so it may read other keys", image.reference));
     }
     Image::version(image).ok_or_else(|| say!("the tag of `{}` names no version", image.reference))
 }
 
-/// What becomes of a file.
+/// A corrected config file.
 struct Corrected {
     text: String,
-    /// What was done, the last line first.
+    /// The corrections by line number, last line first.
     notes: Vec<(usize, Sentence)>,
-    /// What was left alone, the last line first.
-    left: Vec<(usize, Sentence)>,
+    /// The skipped entries by line number, last line first.
+    skipped: Vec<(usize, Sentence)>,
     effect: Effect,
 }
 
@@ -147,35 +147,35 @@ impl Corrected {
     }
 }
 
-/// What becomes of an entry.
-enum Verdict {
-    /// It stays.
-    Fine,
-    /// It goes; why.
-    Out(Sentence),
-    /// Its value is written so; why, and what that costs.
-    Better(String, Sentence, Effect),
-    /// It is wrong and stays; why.
-    Left(Sentence),
+/// The action for one config entry.
+enum Action {
+    /// The entry is valid.
+    Keep,
+    /// Remove the entry, for this reason.
+    Remove(Sentence),
+    /// Replace the value with this one, for this reason and with this effect.
+    Replace(String, Sentence, Effect),
+    /// The entry is wrong but is kept, for this reason.
+    Skip(Sentence),
 }
 
-/// Returns nothing when the keys of the version are not known.
-fn corrected(text: &str, kind: ConfigFile, version: Version) -> Option<Corrected> {
-    let mut out = Corrected { text: text.to_owned(), notes: Vec::new(), left: Vec::new(), effect: Effect::None };
+/// Corrects a config file. Returns `None` if the keys of the version are unknown.
+fn correct(text: &str, kind: ConfigFile, version: Version) -> Option<Corrected> {
+    let mut out = Corrected { text: text.to_owned(), notes: Vec::new(), skipped: Vec::new(), effect: Effect::None };
     let matched = keys::for_version(version);
     let table = matched.table()?;
     let is_exact = matches!(matched, TableMatch::Exact(_));
-    // From the end, so that the places of the entries before stay right.
+    // Edits run from the end, so that the offsets of earlier entries stay valid.
     for entry in properties::read(text).iter().rev() {
-        let verdict = judge(table, kind, is_exact, version, &entry.key, &entry.value);
-        match verdict {
-            Verdict::Fine => {}
-            Verdict::Left(why) => out.left.push((entry.line, why)),
-            Verdict::Out(why) => {
+        let action = choose_action(table, kind, is_exact, version, &entry.key, &entry.value);
+        match action {
+            Action::Keep => {}
+            Action::Skip(why) => out.skipped.push((entry.line, why)),
+            Action::Remove(why) => {
                 out.text.replace_range(entry.lines.clone(), "");
                 out.notes.push((entry.line, why));
             }
-            Verdict::Better(value, why, effect) => {
+            Action::Replace(value, why, effect) => {
                 out.text.replace_range(entry.written.clone(), &value);
                 out.notes.push((entry.line, why));
                 out.effect = out.effect.max(effect);
@@ -185,74 +185,74 @@ fn corrected(text: &str, kind: ConfigFile, version: Version) -> Option<Corrected
     Some(out)
 }
 
-fn judge(table: Table, kind: ConfigFile, is_exact: bool, version: Version, name: &str, value: &str) -> Verdict {
-    let shown: String = checks::shown_key(name, value).chars().take(80).collect();
+fn choose_action(table: Table, kind: ConfigFile, is_exact: bool, version: Version, name: &str, value: &str) -> Action {
+    let excerpt: String = checks::shown_key(name, value).chars().take(80).collect();
     let Some(key) = table.key(kind, name) else {
         if !is_exact {
-            return Verdict::Left(say!("rmq does not know whether {} reads `{}`", version, shown));
+            return Action::Skip(say!("rmq does not know whether {} reads `{}`", version, excerpt));
         }
-        return Verdict::Out(unread_key(table, kind, version, &shown));
+        return Action::Remove(removal_reason(table, kind, version, &excerpt));
     };
     match check_value(&key, value) {
-        Ok(()) => Verdict::Fine,
-        Err(problem) => misread(&key, value, version, problem),
+        Ok(()) => Action::Keep,
+        Err(problem) => correct_value(&key, value, version, problem),
     }
 }
 
-fn unread_key(table: Table, kind: ConfigFile, version: Version, name: &str) -> Sentence {
+fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) -> Sentence {
     let known: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
     let reason = match table.absence(kind, name) {
         Some(absence) => say!("`{}` {}", name, checks::absent(absence)),
         None => say!("{} does not read `{}`", version, name),
     };
     match nearest(name, known) {
-        Some(near) => say!("{}, taken out (did you mean `{}`?)", reason, near),
+        Some(suggestion) => say!("{}, taken out (did you mean `{}`?)", reason, suggestion),
         None => say!("{}, taken out", reason),
     }
 }
 
-fn misread(key: &Key, value: &str, version: Version, problem: ValueProblem) -> Verdict {
+fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem) -> Action {
     let name = key.name;
     match problem {
         ValueProblem::BoolCase(flag) => {
-            Verdict::Better(flag.to_string(), say!("`{}` in lower case", name), Effect::None)
+            Action::Replace(flag.to_string(), say!("`{}` in lower case", name), Effect::None)
         }
         ValueProblem::NotBool if nearest(value, ["true", "false"]) == Some("false") => {
             let why = say!("`{}` is read as false, and now says so", name);
-            Verdict::Better("false".to_owned(), why, Effect::None)
+            Action::Replace("false".to_owned(), why, Effect::None)
         }
-        ValueProblem::OuterBlanks => blanks(key, value.trim(), version),
-        ValueProblem::ControlCharacter('\t') if value.trim() != value => blanks(key, value.trim(), version),
-        _ => Verdict::Left(say!("`{}` is not read as it is written: {}", name, checks::expected(problem))),
+        ValueProblem::OuterBlanks => trim_whitespace(key, value.trim(), version),
+        ValueProblem::ControlCharacter('\t') if value.trim() != value => trim_whitespace(key, value.trim(), version),
+        _ => Action::Skip(say!("`{}` is not read as it is written: {}", name, checks::expected(problem))),
     }
 }
 
-/// Blanks belong to a text before 5.2.0, and hide a number or a word in every version.
-fn blanks(key: &Key, trimmed: &str, version: Version) -> Verdict {
+/// Handles surrounding whitespace. Before 5.2.0 it is part of a string value, and it always invalidates other types.
+fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> Action {
     let name = key.name;
     let is_text = matches!(key.kind, KeyType::String);
     if key.is_text() && version.trims_text_values() {
-        return Verdict::Better(trimmed.to_owned(), say!("blanks behind `{}`", name), Effect::None);
+        return Action::Replace(trimmed.to_owned(), say!("blanks behind `{}`", name), Effect::None);
     }
-    if RELIED_ON.contains(&name) || is_text && name.starts_with("storePath") {
-        let today = if is_text { "the blanks are part of it today" } else { "the blanks hide it today" };
-        return Verdict::Left(say!("`{}` keeps its blanks: {}, and others rely on what it is", name, today));
+    if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {
+        let current_state = if is_text { "the blanks are part of it today" } else { "the blanks hide it today" };
+        return Action::Skip(say!("`{}` keeps its blanks: {}, and others rely on what it is", name, current_state));
     }
     if check_value(key, trimmed).is_err() {
-        return Verdict::Left(say!("`{}` cannot be read, with or without its blanks", name));
+        return Action::Skip(say!("`{}` cannot be read, with or without its blanks", name));
     }
-    if DELETING.contains(&name) && !keeps_as_much(key, trimmed) {
-        return Verdict::Left(say!(
+    if RETENTION_KEYS.contains(&name) && !keeps_retention(key, trimmed) {
+        return Action::Skip(say!(
             "`{}` keeps its blanks: they hide it today, and once it counts, messages are deleted that are kept now",
             name
         ));
     }
     let why = say!("`{}` counts from now on: blanks hid its value", name);
-    Verdict::Better(trimmed.to_owned(), why, Effect::RollingRestart)
+    Action::Replace(trimmed.to_owned(), why, Effect::RollingRestart)
 }
 
-/// Returns true when a number keeps messages for as long as the default that counted in its place.
-fn keeps_as_much(key: &Key, value: &str) -> bool {
+/// Returns true if a number retains messages at least as long as the default, which applied while it was unreadable.
+fn keeps_retention(key: &Key, value: &str) -> bool {
     let number = |text: &str| text.parse::<u64>().ok();
     let DefaultValue::Value(default) = key.default else { return false };
     let is_number = !matches!(key.kind, KeyType::String);

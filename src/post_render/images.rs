@@ -1,76 +1,90 @@
-//! `images`: every image from a mirror registry, by digest, with the Secrets to pull it.
+//! `images`: rewrites every image to a mirror registry, pins it by digest, and adds pull Secrets.
 
-use super::pod;
 use super::{Config, Context, Effect, Extent, Pass, Steps};
 use crate::cluster::image_reference::{Reference, behind, mirrored};
 use crate::diagnostic::say;
 use crate::k8s::documents::Object;
+use crate::k8s::view::{PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Node, mapping, write};
 
 pub(super) const PASS: Pass = Pass {
     name: "images",
     about: "Pulls every image from a mirror registry, by digest, with pull Secrets",
-    extent: Extent::Configured(is_wanted, "containers"),
+    extent: Extent::Configured(is_enabled, "containers"),
     run,
 };
 
-/// Istio knows by this word that it is to fill in the image.
+/// The placeholder image that Istio's injector replaces.
 const INJECTED: &str = "auto";
 
-fn is_wanted(config: &Config) -> bool {
+fn is_enabled(config: &Config) -> bool {
     let images = &config.images;
     !images.registry.is_empty() || !images.pull_secrets.is_empty() || !images.digests.is_empty()
 }
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some((path, spec)) = pod::spec(object.node) else { return };
-    let effect = effect(&object.identity.kind);
-    for (path, image) in pod::images(&path, spec) {
-        match pulled(context.config, image) {
-            Ok(pulled) if pulled != image => steps.set(path, pulled, effect),
+    let Some((path, spec)) = PodSpec::find(object.node) else { return };
+    let kind = WorkloadKind::from_name(&object.identity.kind);
+    let effect = effect(kind);
+    for (path, image) in references(&path, spec) {
+        match rewrite(context.config, image) {
+            Ok(rewritten) if rewritten != image => steps.set(path, rewritten, effect),
             Ok(_) => {}
             Err(why) => steps.leave(say!("`{}` stays `{}`: {}", path, write::scalar(image), why)),
         }
     }
-    // Of a Pod that is there only the images can be changed.
-    let effect = if object.identity.kind == "Pod" { Effect::Immutable } else { effect };
-    secrets(context.config, &path, spec, effect, steps);
+    // On an existing Pod, only the images are mutable.
+    let effect = if kind == Some(WorkloadKind::Pod) { Effect::Immutable } else { effect };
+    add_pull_secrets(context.config, &path, spec, effect, steps);
 }
 
-/// What a new image costs: a Job's template cannot be changed, and a `ReplicaSet` makes new Pods only where old ones go.
-fn effect(kind: &str) -> Effect {
+/// Returns the image references of all containers and image volumes, each with its path.
+fn references<'a>(path: &FieldPath, spec: PodSpec<'a>) -> Vec<(FieldPath, &'a str)> {
+    let containers = spec.containers_with_paths(path).into_iter();
+    let containers = containers.filter_map(|(path, container)| Some((path.key("image"), container.image()?)));
+    let volumes = spec.volumes().iter().enumerate().filter_map(|(index, volume)| {
+        let reference = volume.get("image")?.get("reference")?.as_str()?;
+        Some((path.clone().key("volumes").index(index).key("image").key("reference"), reference))
+    });
+    containers.chain(volumes).collect()
+}
+
+/// Returns the effect of a new image. A Job's template is immutable, and a `ReplicaSet` does not replace running Pods.
+fn effect(kind: Option<WorkloadKind>) -> Effect {
+    use WorkloadKind::{CronJob, Job, PodTemplate, ReplicaSet, ReplicationController};
     match kind {
-        "Job" => Effect::Immutable,
-        "CronJob" | "PodTemplate" | "ReplicaSet" | "ReplicationController" => Effect::None,
+        Some(Job) => Effect::Immutable,
+        Some(CronJob | PodTemplate | ReplicaSet | ReplicationController) => Effect::None,
         _ => Effect::RollingRestart,
     }
 }
 
-/// Returns the reference that is pulled in place of another; the second time it is the same.
-fn pulled(config: &Config, image: &str) -> Result<String, &'static str> {
+/// Returns the rewritten image reference. Rewriting it again changes nothing.
+fn rewrite(config: &Config, image: &str) -> Result<String, &'static str> {
     let registry = config.images.registry.trim_end_matches('/');
     if !registry.is_empty() && (image == INJECTED || Reference::parse(image).is_none()) {
         return Err("it is a placeholder; what fills it in has to name the mirror");
     }
     let (name, pinned) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
-    let moved = mirrored(registry, name);
-    let wanted = config.images.digest(name).or_else(|| config.images.digest(behind(registry, name)?));
-    match (wanted, pinned) {
-        (Some(wanted), Some(pinned)) if wanted != pinned => {
+    let on_mirror = mirrored(registry, name);
+    let configured = config.images.digest(name).or_else(|| config.images.digest(behind(registry, name)?));
+    match (configured, pinned) {
+        (Some(configured), Some(pinned)) if configured != pinned => {
             Err("it is pinned to another digest than the configuration has")
         }
-        (Some(digest), _) | (None, Some(digest)) => Ok(format!("{moved}@{digest}")),
-        (None, None) => Ok(moved),
+        (Some(digest), _) | (None, Some(digest)) => Ok(format!("{on_mirror}@{digest}")),
+        (None, None) => Ok(on_mirror),
     }
 }
 
-fn secrets(config: &Config, path: &FieldPath, spec: &Node, effect: Effect, steps: &mut Steps) {
+fn add_pull_secrets(config: &Config, path: &FieldPath, spec: PodSpec<'_>, effect: Effect, steps: &mut Steps) {
     let field = path.clone().key("imagePullSecrets");
-    let known = spec.items("imagePullSecrets");
-    let is_known = |name: &&String| known.iter().any(|entry| entry.get("name").and_then(Node::as_str) == Some(name));
-    let missing = config.images.pull_secrets.iter().filter(|name| !is_known(name));
+    let existing = spec.items("imagePullSecrets");
+    let is_present =
+        |name: &&String| existing.iter().any(|entry| entry.get("name").and_then(Node::as_str) == Some(name));
+    let missing = config.images.pull_secrets.iter().filter(|name| !is_present(name));
     for (offset, name) in missing.enumerate() {
-        steps.set(field.clone().index(known.len() + offset), mapping([("name", name.as_str().into())]), effect);
+        steps.set(field.clone().index(existing.len() + offset), mapping([("name", name.as_str().into())]), effect);
     }
 }
 
@@ -80,7 +94,7 @@ mod tests {
     use crate::post_render::config::Images;
 
     #[test]
-    fn references_move_to_the_mirror_and_get_their_digest() {
+    fn references_are_mirrored_and_pinned_by_digest() {
         let digest = format!("sha256:{}", "a".repeat(64));
         let images = Images {
             registry: "mirror.local:5000/hub".to_owned(),
@@ -99,15 +113,15 @@ mod tests {
                 Ok(format!("mirror.local:5000/hub/apache/rocketmq:4.9.7@{digest}")),
             ),
         ] {
-            assert_eq!(pulled(&config, image), want, "{image}");
+            assert_eq!(rewrite(&config, image), want, "{image}");
         }
-        let once = pulled(&config, "apache/rocketmq:4.9.7").unwrap();
-        assert_eq!(pulled(&config, &once), Ok(once.clone()), "twice");
+        let once = rewrite(&config, "apache/rocketmq:4.9.7").unwrap();
+        assert_eq!(rewrite(&config, &once), Ok(once.clone()), "twice");
         for placeholder in ["auto", "", " ", "$(IMAGE)", "${REGISTRY}/a:1", "{{ image }}", "PLACEHOLDER", "ko://a.b/c"]
         {
-            assert!(pulled(&config, placeholder).is_err(), "{placeholder:?}");
+            assert!(rewrite(&config, placeholder).is_err(), "{placeholder:?}");
         }
         let other = format!("apache/rocketmq:4.9.7@sha256:{}", "b".repeat(64));
-        assert!(pulled(&config, &other).is_err());
+        assert!(rewrite(&config, &other).is_err());
     }
 }

@@ -1,9 +1,10 @@
-//! Changes to the manifests of anyone: each pass looks at one object and plans what to change in it.
+//! The passes of `post-render`. Each inspects one object of third-party manifests and plans changes to it.
 //!
-//! A pass never guesses: where an object does not tell enough it is left alone, and the report says why. Passes run in
-//! the order of [`ALL`], each on what the one before made of the object; all of them twice are the same as once.
+//! A pass never guesses: it skips an object that lacks the information it needs, and the report gives the reason.
+//! Passes run in the order of [`ALL`], each on the result of the previous one. Together they are idempotent.
 //!
-//! **Invariant:** no hardening pass restarts a broker that loses messages by it; [`plan()`] sees to that for all of them.
+//! **Invariant:** no hardening pass restarts a broker that would lose messages.
+//! [`plan()`] enforces this for all passes.
 
 mod advertise;
 mod checksum;
@@ -15,7 +16,6 @@ mod images;
 mod pinning;
 mod placement;
 mod plan;
-mod pod;
 mod ports;
 mod security;
 mod selector;
@@ -35,16 +35,16 @@ pub use plan::{Added, Effect, Left, Plan, Planned, Steps};
 /// When a pass runs.
 #[derive(Clone, Copy, Debug)]
 pub enum Extent {
-    /// When the configuration holds something for it; on workloads of anyone, whose documents hold this word.
+    /// When the function accepts the configuration. It applies to any workload whose document contains this keyword.
     Configured(fn(&Config) -> bool, &'static str),
-    /// When the caller asks for hardening, or for it by name.
+    /// When the caller requests hardening, or this pass by name.
     Hardening,
 }
 
 /// One pass.
 #[derive(Debug)]
 pub struct Pass {
-    /// Its name, as the configuration and the report call it.
+    /// Its name in the configuration and in the report.
     pub name: &'static str,
     /// What it does, in one line.
     pub about: &'static str,
@@ -54,36 +54,36 @@ pub struct Pass {
     run: fn(&Context<'_>, &Object<'_>, &mut Steps),
 }
 
-/// What passes know beside the object in front of them.
+/// The information that a pass has besides the current object.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
-    /// What the user configured.
+    /// The user's configuration.
     pub config: &'a Config,
-    /// What there is of RocketMQ in the whole stream; without hardening passes it is empty.
+    /// The RocketMQ components in the whole input. Empty if no hardening pass runs.
     pub found: &'a Found,
-    /// What `checksum` has worked out so far.
+    /// The cache of the `checksum` pass.
     pub checksums: &'a Checksums,
-    /// The number of the document in front of them, as `found` counts.
+    /// The index of the current document, as used in `found`.
     pub document: usize,
-    /// The Kubernetes namespace of objects that name none, if the caller knows it.
+    /// The default namespace for objects without one, if known.
     pub namespace: Option<&'a str>,
 }
 
 impl<'a> Context<'a> {
-    /// Returns the parts of RocketMQ whose Pods an object makes.
-    fn parts(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Part> {
+    /// Returns the RocketMQ components of a workload object.
+    fn components(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Part> {
         self.found.parts_at(&Place { document: self.document, path: object.path.clone() })
     }
 
-    /// Returns true for a `ConfigMap` whose every change restarts Pods.
+    /// Returns true for a `ConfigMap` that Reloader watches, so that any change restarts Pods.
     fn is_watched(&self, object: &Object<'_>) -> bool {
         self.readers(object).any(|reader| reader.is_reloaded)
     }
 
-    /// Returns why the Pods that an object makes, or that mount it, must not restart, as a clause.
-    fn loss(&self, object: &Object<'_>) -> Option<Sentence> {
-        if let Some(part) = self.parts(object).next() {
-            return self.found.workload(part)?.loss.clone();
+    /// Returns why the Pods of a workload, or those that mount a `ConfigMap`, must not restart, as a clause.
+    fn restart_risk(&self, object: &Object<'_>) -> Option<Sentence> {
+        if let Some(component) = self.components(object).next() {
+            return self.found.workload(component)?.loss.clone();
         }
         self.readers(object)
             .find_map(|reader| Some(say!("{} mounts it, and {}", reader.identity, reader.loss.as_ref()?)))
@@ -92,12 +92,12 @@ impl<'a> Context<'a> {
     /// Returns the workloads whose Pods mount an object.
     fn readers(&self, object: &Object<'_>) -> impl Iterator<Item = &'a Workload> {
         let map = object.identity.is_kind("", "ConfigMap").then_some(&object.identity);
-        let found = self.found;
-        map.into_iter().flat_map(move |map| found.mounting(map))
+        let inventory = self.found;
+        map.into_iter().flat_map(move |map| inventory.mounting(map))
     }
 }
 
-/// The name of the pass that gives each Pod of a group a node of its own.
+/// The name of the pass that adds Pod anti-affinity.
 pub const PLACEMENT: &str = placement::PASS.name;
 
 /// Every pass, in the order in which they run.
@@ -113,31 +113,31 @@ pub const ALL: &[&Pass] = &[
     &checksum::PASS,
 ];
 
-/// Returns the passes that the configuration wants, in their order.
+/// Returns the passes that the configuration enables, in order.
 pub fn wanted(config: &Config) -> Vec<&'static Pass> {
-    ALL.iter().copied().filter(|pass| pass.is_wanted(config)).collect()
+    ALL.iter().copied().filter(|pass| pass.is_enabled(config)).collect()
 }
 
-/// Returns true when a document of a stream without RocketMQ may be changed.
+/// Returns true if these passes may change a document that is unrelated to RocketMQ.
 pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
-    let has_word = |pass: &&'static Pass| match pass.extent {
-        Extent::Configured(_, word) => memmem::find(document.as_bytes(), word.as_bytes()).is_some(),
+    let has_keyword = |pass: &&'static Pass| match pass.extent {
+        Extent::Configured(_, keyword) => memmem::find(document.as_bytes(), keyword.as_bytes()).is_some(),
         Extent::Hardening => false,
     };
-    passes.iter().any(has_word) && !documents::is_definition(document)
+    passes.iter().any(has_keyword) && !documents::is_definition(document)
 }
 
-/// Plans everything that these passes change in an object.
+/// Plans all changes of these passes to an object.
 pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> Plan {
     let mut plan = Plan::default();
-    let is_ours = is_rendered(object.node);
-    for pass in passes.iter().filter(|pass| !(is_ours && pass.extent.is_hardening())) {
+    let is_from_rmq = is_rendered(object.node);
+    for pass in passes.iter().filter(|pass| !(is_from_rmq && pass.extent.is_hardening())) {
         plan.run(pass.name, object, |object, steps| {
             (pass.run)(context, object, steps);
             if pass.extent.is_hardening() {
                 steps.restart_if(|| context.is_watched(object));
-                steps.spare(object.node, || context.loss(object));
-                strategy::hand_over(context, object, steps);
+                steps.skip_if_restart_is_unsafe(object.node, || context.restart_risk(object));
+                strategy::protect_store(context, object, steps);
             }
         });
     }
@@ -145,16 +145,16 @@ pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>
 }
 
 impl Extent {
-    /// Returns true for a pass that only runs when the caller asks for it.
+    /// Returns true for a hardening pass, which runs only on request.
     pub fn is_hardening(self) -> bool {
         matches!(self, Self::Hardening)
     }
 }
 
 impl Pass {
-    fn is_wanted(&self, config: &Config) -> bool {
+    fn is_enabled(&self, config: &Config) -> bool {
         match self.extent {
-            Extent::Configured(is_wanted, _) => is_wanted(config),
+            Extent::Configured(is_enabled, _) => is_enabled(config),
             Extent::Hardening => config.harden || config.passes.iter().any(|name| name == self.name),
         }
     }

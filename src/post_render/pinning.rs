@@ -8,38 +8,38 @@ use crate::analysis::discovery::{Found, Workload};
 use crate::diagnostic::{Sentence, say};
 use crate::yaml::{FieldPath, Node};
 
-const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns why the Pods in the group of a workload may have to share a node, as a clause.
 ///
 /// If the user has requested the pass by name, only a certain conflict counts.
-pub(super) fn conflict(found: &Found, subject: &Subject<'_>, is_requested: bool) -> Option<Sentence> {
+pub(super) fn conflict(inventory: &Found, subject: &Subject<'_>, is_requested: bool) -> Option<Sentence> {
     let workload = subject.workload;
-    let is_large = found.large_group(workload).is_some();
-    let members = if is_large { vec![workload] } else { found.group_of(workload).ok()? };
+    let is_large = inventory.large_group(workload).is_some();
+    let members = if is_large { vec![workload] } else { inventory.group_of(workload).ok()? };
     // The members of a large group are not compared one by one.
     let unchecked = || {
-        let node = nodes(found, workload).next().filter(|_| is_large)?;
+        let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
         Some(say!("its Pod is pinned to the node `{}`, which other members of its group may use too", node))
     };
     let possible = || {
         let why = shared_claim(&members).or_else(|| pod_affinity(subject)).or_else(unchecked)?;
         Some(say!("{}; list `placement` under `passes` to add anti-affinity anyway", why))
     };
-    shared_node(found, &members)
-        .or_else(|| too_few_nodes(found, workload))
+    shared_node(inventory, &members)
+        .or_else(|| too_few_nodes(inventory, workload))
         .or_else(|| if is_requested { None } else { possible() })
 }
 
 /// Returns the node of each Pod that is pinned by its spec or by a local `PersistentVolume`.
-fn nodes<'a>(found: &'a Found, workload: &'a Workload) -> impl Iterator<Item = &'a str> {
-    (0..workload.pods()).filter_map(|ordinal| found.node_of(workload, ordinal)).filter(|node| !node.is_empty())
+fn pinned_nodes<'a>(inventory: &'a Found, workload: &'a Workload) -> impl Iterator<Item = &'a str> {
+    (0..workload.pods()).filter_map(|ordinal| inventory.node_of(workload, ordinal)).filter(|node| !node.is_empty())
 }
 
-fn shared_node(found: &Found, members: &[&Workload]) -> Option<Sentence> {
+fn shared_node(inventory: &Found, members: &[&Workload]) -> Option<Sentence> {
     let mut seen = BTreeSet::new();
-    let node = members.iter().flat_map(|member| nodes(found, member)).find(|node| !seen.insert(*node))?;
+    let node = members.iter().flat_map(|member| pinned_nodes(inventory, member)).find(|node| !seen.insert(*node))?;
     Some(say!("Pods of its group are pinned to the node `{}`, so required anti-affinity would leave one Pending", node))
 }
 
@@ -47,18 +47,18 @@ fn shared_node(found: &Found, members: &[&Workload]) -> Option<Sentence> {
 fn shared_claim(members: &[&Workload]) -> Option<Sentence> {
     let mut seen = BTreeSet::new();
     let claim = members.iter().find_map(|member| {
-        let mut own = BTreeSet::new();
-        own.extend(member.volumes.iter().filter_map(|volume| match &volume.source {
+        let mut claims = BTreeSet::new();
+        claims.extend(member.volumes.iter().filter_map(|volume| match &volume.source {
             VolumeSource::Claim(name) => name.as_deref(),
             _ => None,
         }));
-        own.into_iter().find(|claim| member.count() > 1 || !seen.insert(*claim))
+        claims.into_iter().find(|claim| member.count() > 1 || !seen.insert(*claim))
     })?;
     Some(say!("Pods of its group share the PVC `{}`, which can bind them to one node", claim))
 }
 
-fn too_few_nodes(found: &Found, workload: &Workload) -> Option<Sentence> {
-    (1..usize::try_from(workload.count()).ok()?).contains(&found.allowed_nodes(workload).len()).then(|| {
+fn too_few_nodes(inventory: &Found, workload: &Workload) -> Option<Sentence> {
+    (1..usize::try_from(workload.count()).ok()?).contains(&inventory.allowed_nodes(workload).len()).then(|| {
         say!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
     })
 }

@@ -1,13 +1,14 @@
-//! `placement`: no two members of a broker group, and no two name servers or controllers, on one node.
+//! `placement`: adds required Pod anti-affinity between the replicas of a broker group, name servers and controllers.
 
 use super::selector::selector;
-use super::strategy::{First, stop_first};
+use super::strategy::{FirstStep, stop_first};
 use super::subject::Subject;
 use super::{Context, Extent, Pass, Steps, pinning};
 use crate::analysis::discovery::{Selector, Workload, required};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
 use crate::k8s::documents::Object;
+use crate::k8s::view::WorkloadKind;
 use crate::yaml::{Value, mapping};
 
 pub(super) const PASS: Pass = Pass {
@@ -17,43 +18,41 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// Parts of which another takes over when a node is gone.
+/// The roles whose replicas must survive a node failure.
 pub(super) const ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];
 
-const HOSTNAME: &str = "kubernetes.io/hostname";
-
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::of(context, object).filter(|subject| subject.runs(&ROLES)) else { return };
-    if subject.workload.identity.kind == "DaemonSet" {
+    let Some(subject) = Subject::new(context, object).filter(|subject| subject.runs(&ROLES)) else { return };
+    if subject.workload.kind() == Some(WorkloadKind::DaemonSet) {
         return;
     }
-    match missing(context, &subject) {
+    match missing_selectors(context, &subject) {
         Ok(missing) if missing.is_empty() => {}
-        Ok(_) if gives_way(context, subject.workload) => steps.leave(CHOSEN),
+        Ok(_) if defers_to_chart(context, subject.workload) => steps.leave(HAS_BUDGET),
         Ok(missing) => {
             if let Some(why) = pinning::conflict(context.found, &subject, is_requested(context)) {
                 return steps.leave(why);
             }
-            if let Err(why) = give_way(object, subject.workload, steps) {
+            if let Err(why) = avoid_surge(object, subject.workload, steps) {
                 return steps.leave(why);
             }
             let field = ["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"];
-            let place = field.iter().fold(subject.path.clone(), |path, name| path.key(*name));
-            let before = required(Some(subject.spec)).len();
+            let terms_path = field.iter().fold(subject.path.clone(), |path, name| path.key(*name));
+            let existing = required(Some(&subject.spec)).len();
             for (offset, selector) in missing.into_iter().enumerate() {
-                steps.set(place.clone().index(before + offset), term(selector), subject.effect);
+                steps.set(terms_path.clone().index(existing + offset), anti_affinity_term(selector), subject.effect);
             }
         }
         Err(why) => steps.leave(why),
     }
 }
 
-/// Why a workload keeps its nodes.
-const CHOSEN: &str = "its chart brings a disruption budget, so somebody has thought of its nodes; name the pass under \
+/// Why a workload with a PodDisruptionBudget is skipped.
+const HAS_BUDGET: &str = "its chart brings a disruption budget, so somebody has thought of its nodes; name the pass under \
                       `passes` of the configuration to keep its Pods apart all the same";
 
-/// A rule that nobody asked for can leave Pods without a node: on one node, all but one.
-fn gives_way(context: &Context<'_>, workload: &Workload) -> bool {
+/// Unless the pass is requested by name, a chart's own design wins: on a single node, the rule leaves Pods Pending.
+fn defers_to_chart(context: &Context<'_>, workload: &Workload) -> bool {
     !is_requested(context) && context.found.has_budget(workload)
 }
 
@@ -62,15 +61,15 @@ fn is_requested(context: &Context<'_>) -> bool {
     context.config.passes.iter().any(|name| name == PASS.name)
 }
 
-/// Returns the selectors whose Pods no rule keeps apart from these.
-fn missing<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a Selector>, Sentence> {
+/// Returns the selectors of the replicas that the workload has no anti-affinity to yet.
+fn missing_selectors<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a Selector>, Sentence> {
     if let Some(large_group) = context.found.large_group(subject.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
             let count = large_group.workloads;
             say!("its group has members in {} workloads; give their Pods a label that no others have", count)
         })?;
-        let is_there = subject.workload.apart.iter().any(|rule| rule.covers(selector));
-        return Ok(if is_there { Vec::new() } else { vec![selector] });
+        let is_covered = subject.workload.apart.iter().any(|rule| rule.covers(selector));
+        return Ok(if is_covered { Vec::new() } else { vec![selector] });
     }
     let members = context.found.group_of(subject.workload)?;
     if members.iter().map(|member| member.count()).sum::<u32>() < 2 {
@@ -78,7 +77,7 @@ fn missing<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a S
     }
     let mut selectors: Vec<&Selector> = Vec::new();
     for member in &members {
-        let selector = own_selector(member)?;
+        let selector = pod_selector(member)?;
         let is_member = |other: &Workload| members.iter().any(|member| member.identity == other.identity);
         if let Some(other) = context.found.workloads_of(member, selector).find(|other| !is_member(other)) {
             return Err(say!("its selector counts Pods of {} too, which are no members", other.identity));
@@ -90,25 +89,25 @@ fn missing<'a>(context: &Context<'a>, subject: &Subject<'a>) -> Result<Vec<&'a S
     Ok(selectors)
 }
 
-/// Returns the selector by which a workload knows its Pods.
-pub(super) fn own_selector(workload: &Workload) -> Result<&Selector, Sentence> {
+/// Returns the `spec.selector` of a workload, if it is not empty and matches its own Pods.
+pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Sentence> {
     let selector = workload.selector.as_ref().filter(|selector| selector.matches(&workload.labels));
-    let is_some = |selector: &&Selector| !selector.labels.is_empty() || !selector.expressions.is_empty();
-    selector.filter(is_some).ok_or_else(|| say!("{} has no selector that fits its Pods", workload.identity))
+    let is_not_empty = |selector: &&Selector| !selector.labels.is_empty() || !selector.expressions.is_empty();
+    selector.filter(is_not_empty).ok_or_else(|| say!("{} has no selector that fits its Pods", workload.identity))
 }
 
-fn term(of: &Selector) -> Value {
-    mapping([("labelSelector", selector(of)), ("topologyKey", HOSTNAME.into())])
+fn anti_affinity_term(pods: &Selector) -> Value {
+    mapping([("labelSelector", selector(pods)), ("topologyKey", pinning::HOSTNAME.into())])
 }
 
-/// A Deployment starts a new Pod before it stops an old one: with a node for each there would be none for it.
-fn give_way(object: &Object<'_>, workload: &Workload, steps: &mut Steps) -> Result<(), String> {
-    match First::of(object, workload) {
-        First::Stop => {}
-        First::Start => {
+/// Makes a Deployment stop a Pod first. With one node per Pod, a surge Pod would have no node to run on.
+fn avoid_surge(object: &Object<'_>, workload: &Workload, steps: &mut Steps) -> Result<(), String> {
+    match FirstStep::from_workload(object, workload) {
+        FirstStep::Stop => {}
+        FirstStep::Start => {
             stop_first(steps, "with a node for each Pod, none is left for one that starts before another stops");
         }
-        First::ChosenStart => {
+        FirstStep::ExplicitStart => {
             return Err("its strategy starts a new Pod before it stops an old one, and no node would be left for it; \
                         set spec.strategy.rollingUpdate.maxUnavailable to 1"
                 .to_owned());

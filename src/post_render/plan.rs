@@ -1,4 +1,4 @@
-//! What passes want to do with one object: changes with what they cost, and what was left alone.
+//! The changes that passes plan for one object, with their effects, and what the passes skipped.
 
 use crate::diagnostic::{Sentence, say};
 use serde::Serialize;
@@ -12,73 +12,73 @@ use crate::yaml::edit::Change;
 use crate::yaml::{FieldPath, Node, Step, Value, write};
 
 words! {
-    /// What a change costs when it is applied to a running cluster.
+    /// The effect of applying a change to a running cluster.
     Effect {
         /// Nothing restarts.
         None = "none",
-        /// The Pods of the workload restart one after another.
+        /// A rolling restart of the workload's Pods.
         RollingRestart = "rolling-restart",
-        /// Pods restart at the same time: all of a workload, or those of several with members of one group.
+        /// Pods restart at the same time: all of one workload, or those of several workloads in one broker group.
         FullRestart = "full-restart",
-        /// The API server refuses it on an object that is there already.
+        /// The field is immutable, so the API server rejects the change to an existing object.
         Immutable = "immutable",
     }
 }
 
-/// One change of an object, as the report tells it: values are on one line, cut, and masked when they may be secret.
+/// One change, as the report shows it. Values are on one line, truncated, and masked if they may be secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Planned {
-    /// The pass that wants it.
+    /// The pass that planned it.
     pub pass: &'static str,
     /// The field in the object, as the API server prints paths.
     pub path: Box<str>,
-    /// What stood there.
+    /// The old value.
     pub before: Option<Box<str>>,
-    /// What stands there now.
+    /// The new value.
     pub after: Option<Box<str>>,
-    /// Why, as a clause, where the values do not tell it.
+    /// The reason as a clause, if the values do not make it obvious.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why: Option<Sentence>,
-    /// What it costs.
+    /// Its effect on a running cluster.
     pub effect: Effect,
 }
 
-/// An object that a pass puts beside one.
+/// An object that a pass adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Added {
-    /// The pass that wants it.
+    /// The pass that added it.
     pub pass: &'static str,
     /// The new object.
     pub identity: Identity,
-    /// What it costs.
+    /// Its effect on a running cluster.
     pub effect: Effect,
 }
 
-/// Something that a pass did not touch.
+/// A change that a pass skipped.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Left {
     /// The pass.
     pub pass: &'static str,
-    /// Why, as a clause.
+    /// The reason, as a clause.
     pub why: Sentence,
 }
 
 /// Everything that is planned for one object.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
-    /// What the report tells of the changes, in order.
+    /// The report entries for the changes, in order.
     pub planned: Vec<Planned>,
-    /// What was left alone.
+    /// The skipped changes.
     pub left: Vec<Left>,
-    /// What the report tells of new objects, in order.
+    /// The report entries for the added objects, in order.
     pub added: Vec<Added>,
     new_objects: Vec<Node>,
     changes: Vec<Change>,
-    /// The object with all changes made; absent while there is none.
+    /// The object with all changes applied; `None` before the first change.
     changed: Option<Node>,
 }
 
-/// What one pass does with an object.
+/// Collects what one pass does to one object.
 #[derive(Debug, Default)]
 pub struct Steps {
     changes: Vec<(Change, Effect, Option<Sentence>)>,
@@ -87,74 +87,75 @@ pub struct Steps {
 }
 
 impl Steps {
-    /// Gives a field a value.
+    /// Sets a field.
     pub fn set(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect) {
         self.changes.push((Change::Set(path, Node::generated(value)), effect, None));
     }
 
-    /// Gives a field a value, and says why, as a clause.
+    /// Sets a field, with the reason as a clause.
     pub fn set_because(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect, why: impl Into<Sentence>) {
         self.changes.push((Change::Set(path, Node::generated(value)), effect, Some(why.into())));
     }
 
-    /// Takes a field away.
+    /// Removes a field.
     pub fn remove(&mut self, path: FieldPath, effect: Effect) {
         self.changes.push((Change::Remove(path), effect, None));
     }
 
-    /// Takes a field away, and says why, as a clause.
+    /// Removes a field, with the reason as a clause.
     pub fn remove_because(&mut self, path: FieldPath, effect: Effect, why: impl Into<Sentence>) {
         self.changes.push((Change::Remove(path), effect, Some(why.into())));
     }
 
-    /// Puts a new object behind this one; the second time the pass must not want it again.
+    /// Adds an object after the current one. The pass must not add it again when it runs on its own output.
     pub fn add(&mut self, object: Node, effect: Effect) {
         self.added.push((object, effect));
     }
 
-    /// Lets changes count as a restart that restart nothing by themselves, if something else restarts Pods for them.
+    /// Raises the effect of every change to at least a rolling restart if `is_watched` says that it triggers one.
     pub(super) fn restart_if(&mut self, is_watched: impl FnOnce() -> bool) {
         if !self.changes.is_empty() && is_watched() {
             self.changes.iter_mut().for_each(|(_, effect, _)| *effect = (*effect).max(Effect::RollingRestart));
         }
     }
 
-    /// Returns true when one of the changes is new for an object, and restarts Pods.
+    /// Returns true if a change both alters the object and restarts Pods.
     pub(super) fn restarts(&self, object: &Node) -> bool {
         let is_new = |change: &Change| match change {
-            Change::Set(path, value) => !object.at(path).is_some_and(|found| found.is_same(value)),
+            Change::Set(path, value) => !object.at(path).is_some_and(|current| current.is_same(value)),
             _ => true,
         };
         self.changes.iter().any(|(change, effect, _)| *effect > Effect::None && is_new(change))
     }
 
-    /// Leaves all changes out when one of them restarts Pods that must not, for the reason that is returned: whatever
-    /// restarts nothing may make sense only together with the others.
-    pub(super) fn spare(&mut self, object: &Node, must_not: impl FnOnce() -> Option<Sentence>) {
+    /// Drops all changes if one restarts Pods and `risk` returns a reason against that.
+    ///
+    /// The changes without a restart are dropped too, because they may depend on the others.
+    pub(super) fn skip_if_restart_is_unsafe(&mut self, object: &Node, risk: impl FnOnce() -> Option<Sentence>) {
         if !self.restarts(object) {
             return;
         }
-        if let Some(why) = must_not() {
+        if let Some(why) = risk() {
             self.changes.clear();
             self.leave(why);
         }
     }
 
-    /// Leaves the object alone and says why, as a clause: `it has no volume for the store`.
+    /// Records that a change was skipped, with the reason as a clause: `it has no volume for the store`.
     pub fn leave(&mut self, why: impl Into<Sentence>) {
         self.left.push(why.into());
     }
 }
 
 impl Plan {
-    /// Lets a pass look at the object as the passes before it left it.
+    /// Runs a pass on the result of the previous passes.
     pub(super) fn run(&mut self, pass: &'static str, object: &Object<'_>, run: impl FnOnce(&Object<'_>, &mut Steps)) {
         let mut steps = Steps::default();
         let current = Object { node: self.changed.as_ref().unwrap_or(object.node), ..object.clone() };
         run(&current, &mut steps);
         self.left.extend(steps.left.into_iter().map(|why| Left { pass, why }));
         for (change, effect, why) in steps.changes {
-            self.take(pass, object.node, change, effect, why);
+            self.apply(pass, object.node, change, effect, why);
         }
         for (node, effect) in steps.added {
             self.added.push(Added { pass, identity: Identity::of(&node), effect });
@@ -162,7 +163,7 @@ impl Plan {
         }
     }
 
-    fn take(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, why: Option<Sentence>) {
+    fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, why: Option<Sentence>) {
         let path = change.path().clone();
         let mut next = self.changed.take().unwrap_or_else(|| original.clone());
         let before = next.at(&path).cloned();
@@ -178,27 +179,27 @@ impl Plan {
             (before, after) => before.is_none() && after.is_none(),
         };
         if !is_same {
-            let shown = |node: Option<&Node>| node.map(|node| shown(&path, node, before.as_ref()).into());
-            let (before, after) = (shown(before.as_ref()), shown(after.as_ref()));
+            let display = |node: Option<&Node>| node.map(|node| display(&path, node, before.as_ref()).into());
+            let (before, after) = (display(before.as_ref()), display(after.as_ref()));
             self.planned.push(Planned { pass, path: path.to_string().into(), before, after, why, effect });
             self.changes.push(change);
         }
         self.changed = Some(next);
     }
 
-    /// Makes the changes that are planned so far anew: one that failed may have been made in part.
+    /// Reapplies the recorded changes to the original, because a failed change may have been applied in part.
     fn replay(&self, original: &Node) -> Option<Node> {
         let mut node = original.clone();
-        let made = self.changes.iter().try_for_each(|change| change.apply(&mut node));
-        made.ok().map(|()| node)
+        let applied = self.changes.iter().try_for_each(|change| change.apply(&mut node));
+        applied.ok().map(|()| node)
     }
 
-    /// Returns true when nothing is changed and nothing was left alone.
+    /// Returns true if nothing was changed, added or skipped.
     pub fn is_empty(&self) -> bool {
         self.planned.is_empty() && self.left.is_empty() && self.added.is_empty()
     }
 
-    /// Returns the object with all changes made; nothing while there is none.
+    /// Returns the object with all changes applied; `None` if there are none.
     pub fn changed(&self) -> Option<&Node> {
         if self.changes.is_empty() { None } else { self.changed.as_ref() }
     }
@@ -208,17 +209,17 @@ impl Plan {
         &self.new_objects
     }
 
-    /// Returns the changes for the document in which the object stands at `place`.
+    /// Returns the changes relative to the document, given the object's path in it.
     pub fn in_document(&self, place: &FieldPath) -> impl Iterator<Item = Change> {
         self.changes.iter().map(|change| change.below(place))
     }
 }
 
-/// Longer values are cut: a report is read, not applied.
-const LONGEST_VALUE: usize = 200;
+/// The report truncates values after this many characters.
+const MAX_VALUE_CHARS: usize = 200;
 
-/// Returns a value on one line, with its secrets masked. `original` is what the user wrote in its place.
-fn shown(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
+/// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
+fn display(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
     let names = || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
     if names().any(is_name) {
         return MASK.to_owned();
@@ -227,7 +228,7 @@ fn shown(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
         return format!("a text of {} lines", text.lines().count());
     }
     let mut text = write::flow(&without_secrets(names().next_back().unwrap_or_default(), node));
-    // In commands and variables, only the words that the pass added are known to be safe.
+    // In commands and environment variables, only the words that the pass added are known not to be secret.
     if let Some(original) =
         original.filter(|_| names().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle")))
     {
@@ -235,7 +236,7 @@ fn shown(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
         let public = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
         text = Words { public, is_setting: |_| false }.hide(&text);
     }
-    match text.char_indices().nth(LONGEST_VALUE) {
+    match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
         None => text,
     }

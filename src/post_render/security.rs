@@ -1,6 +1,6 @@
-//! `security`: servers of the official image run as its own user, with nothing more than that user needs.
+//! `security`: runs servers from the official image as the image's user, with least privilege.
 //!
-//! Files belong to whoever wrote them: a server that runs as another user today keeps it.
+//! Existing files belong to the user that wrote them, so a server that already runs as another user keeps that user.
 
 use super::subject::Subject;
 use super::{Context, Extent, Pass, Steps};
@@ -9,6 +9,7 @@ use crate::analysis::discovery::{Config, Container, Found, Image, Part};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
 use crate::k8s::documents::Object;
+use crate::k8s::view;
 use crate::yaml::{FieldPath, Node, Value, list, mapping};
 
 pub(super) const PASS: Pass = Pass {
@@ -18,66 +19,61 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// User and group of the official image.
+/// The UID and GID of the official image's user.
 const USER: i64 = 3000;
 const HOME: &str = "/home/rocketmq";
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(subject) = Subject::of(context, object) else { return };
+    let Some(subject) = Subject::new(context, object) else { return };
     let mut seen: Vec<&FieldPath> = Vec::new();
-    let mut is_ours = false;
-    for (part, container, node) in subject.containers(object) {
+    let mut runs_as_image_user = false;
+    for (component, container, node) in subject.containers(object) {
         if seen.contains(&&container.path) {
             continue;
         }
         seen.push(&container.path);
-        let work = Work { subject: &subject, container, node };
-        work.seccomp(steps);
-        match work.user() {
+        let target = Target { subject: &subject, container, node };
+        target.set_seccomp_profile(steps);
+        match target.user() {
             Ok(user) => {
-                is_ours |= user == User::Image || user == User::Same;
-                work.set_user(user, steps);
-                work.privileges(steps);
+                runs_as_image_user |= user == User::Image || user == User::Explicit;
+                target.set_user(user, steps);
+                target.drop_privileges(steps);
                 if user != User::Other {
-                    work.root_file_system(context.found, part, steps);
+                    target.set_read_only_root(context.found, component, steps);
                 }
             }
             Err(why) => steps.leave(say!("container {} keeps its user and rights: {}", container.name, why)),
         }
     }
-    if is_ours {
-        group(&subject, object, steps);
+    if runs_as_image_user {
+        set_fs_group(&subject, object, steps);
     }
 }
 
-/// Who a container runs as.
+/// The user that a container runs as.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum User {
-    /// The user of the image, as nobody says anything else.
+    /// The image's user, by default.
     Image,
-    /// That user, as the manifest says already.
-    Same,
-    /// Another one that is not root.
+    /// The image's user, set explicitly with `runAsUser`.
+    Explicit,
+    /// Another non-root user.
     Other,
 }
 
-/// One container of a workload.
-struct Work<'a> {
+/// The container that is being hardened.
+struct Target<'a> {
     subject: &'a Subject<'a>,
     container: &'a Container,
-    node: &'a Node,
+    node: view::Container<'a>,
 }
 
-impl Work<'_> {
-    /// Returns what the container says of a field, or else its Pod.
+impl Target<'_> {
+    /// Returns a `securityContext` field of the container, or else of its Pod.
     fn effective(&self, field: &str) -> Option<&Value> {
-        let of = |node: &Node| node.get("securityContext").and_then(|context| context.get(field)).is_some();
-        let place = if of(self.node) { self.node } else { self.subject.spec };
-        place.get("securityContext")?.get(field).map(|node| &node.value).filter(|value| **value != Value::Null)
-    }
-
-    fn own(&self, field: &str) -> Option<&Node> {
-        self.node.get("securityContext")?.get(field)
+        let node = self.node.security_context(field).or_else(|| self.subject.spec.security_context(field));
+        node.map(|node| &node.value).filter(|value| **value != Value::Null)
     }
 
     fn set(&self, field: &[&str], value: impl Into<Value>, steps: &mut Steps) {
@@ -86,11 +82,11 @@ impl Work<'_> {
     }
 
     fn user(&self) -> Result<User, Sentence> {
-        if self.own("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
+        if self.node.security_context("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
             return Err("it is privileged".into());
         }
         match self.effective("runAsUser") {
-            Some(Value::Int(USER)) => Ok(User::Same),
+            Some(Value::Int(USER)) => Ok(User::Explicit),
             Some(Value::Int(0)) => {
                 let why = "it runs as root, and what root wrote another user cannot open";
                 Err(self.store().map_or_else(|| why.into(), |path| say!("{}: {}", Sentence::from(why), path)))
@@ -104,10 +100,11 @@ impl Work<'_> {
         }
     }
 
-    /// Returns a mount whose files outlive the Pod.
+    /// Returns the path of a mount whose files outlive the Pod.
     fn store(&self) -> Option<&str> {
-        let lasts = |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.lasts());
-        self.container.mounts.iter().find(lasts).map(|mount| mount.path.as_str())
+        let is_persistent =
+            |mount: &&Mount| self.subject.workload.volume(mount).is_some_and(|volume| volume.source.lasts());
+        self.container.mounts.iter().find(is_persistent).map(|mount| mount.path.as_str())
     }
 
     fn set_user(&self, user: User, steps: &mut Steps) {
@@ -122,12 +119,13 @@ impl Work<'_> {
         }
     }
 
-    fn privileges(&self, steps: &mut Steps) {
-        if self.own("allowPrivilegeEscalation").is_none() {
+    fn drop_privileges(&self, steps: &mut Steps) {
+        if self.node.security_context("allowPrivilegeEscalation").is_none() {
             self.set(&["allowPrivilegeEscalation"], false, steps);
         }
         let lists = |field: &str| {
-            let list = self.own("capabilities").and_then(|all| all.get(field)).and_then(Node::as_sequence);
+            let list =
+                self.node.security_context("capabilities").and_then(|all| all.get(field)).and_then(Node::as_sequence);
             list.unwrap_or_default().iter().filter_map(Node::as_str).map(str::to_ascii_uppercase).collect::<Vec<_>>()
         };
         if !lists("add").is_empty() {
@@ -138,17 +136,17 @@ impl Work<'_> {
         }
     }
 
-    fn seccomp(&self, steps: &mut Steps) {
+    fn set_seccomp_profile(&self, steps: &mut Steps) {
         if self.effective("seccompProfile").is_none() {
             self.set(&["seccompProfile"], mapping([("type", "RuntimeDefault".into())]), steps);
         }
     }
 
-    fn root_file_system(&self, found: &Found, part: &Part, steps: &mut Steps) {
-        if self.own("readOnlyRootFilesystem").is_some() {
+    fn set_read_only_root(&self, inventory: &Found, component: &Part, steps: &mut Steps) {
+        if self.node.security_context("readOnlyRootFilesystem").is_some() {
             return;
         }
-        match self.unwritable(found, part) {
+        match self.needs_writable_root(inventory, component) {
             None => self.set(&["readOnlyRootFilesystem"], true, steps),
             Some(why) => {
                 let name = &self.container.name;
@@ -157,49 +155,50 @@ impl Work<'_> {
         }
     }
 
-    /// Returns why the server would miss a place to write to.
-    fn unwritable(&self, found: &Found, part: &Part) -> Option<Sentence> {
-        let mut places = vec!["/tmp".to_owned(), format!("{HOME}/logs")];
-        match (part.role, &part.config) {
+    /// Returns why the root file system cannot be read-only: a directory that the server writes to has no volume, or is
+    /// unknown.
+    fn needs_writable_root(&self, inventory: &Found, component: &Part) -> Option<Sentence> {
+        let mut directories = vec!["/tmp".to_owned(), format!("{HOME}/logs")];
+        match (component.role, &component.config) {
             (_, Config::Unknown(why)) => return Some(say!("what it writes is not known: {}", why)),
-            (Role::NameServer, _) => places.push(format!("{HOME}/namesrv")),
+            (Role::NameServer, _) => directories.push(format!("{HOME}/namesrv")),
             (Role::Broker, Config::Files(files)) => {
-                places.extend(files.iter().flat_map(|file| stores(|key| found.setting(*file, key))));
+                directories
+                    .extend(files.iter().flat_map(|file| store_directories(|key| inventory.setting(*file, key))));
             }
-            (Role::Broker, Config::None) => places.extend(stores(|_| None)),
-            _ => return Some(say!("what a {} writes is not known for sure", part.role.word())),
+            (Role::Broker, Config::None) => directories.extend(store_directories(|_| None)),
+            _ => return Some(say!("what a {} writes is not known for sure", component.role.word())),
         }
-        let has_home = |entry: &Node| {
+        let moves_logs = |entry: &Node| {
             let text = entry.get("value").and_then(Node::as_str).unwrap_or_default();
             text.contains("user.home") || text.contains("logback")
         };
-        let entries = self.node.items("env");
-        if entries.iter().any(has_home) || self.container.image.as_deref().and_then(Image::version).is_none() {
+        let entries = self.node.env();
+        if entries.iter().any(moves_logs) || self.container.image.as_deref().and_then(Image::version).is_none() {
             return Some("where it writes its logs is not known".into());
         }
-        let missing = places.into_iter().find(|place| !self.is_writable(place));
-        missing.map(|place| say!("nothing is mounted at {}", place))
+        let missing = directories.into_iter().find(|directory| !self.is_writable(directory));
+        missing.map(|directory| say!("nothing is mounted at {}", directory))
     }
 
     fn is_writable(&self, path: &str) -> bool {
         let Some(mount) = volume::mount_of(&self.container.mounts, path) else { return false };
         let volume = self.subject.workload.volume(mount);
-        let holds = |source: &VolumeSource| source.lasts() || *source == VolumeSource::EmptyDir;
-        !mount.is_read_only && volume.is_some_and(|volume| holds(&volume.source))
+        let is_storage = |source: &VolumeSource| source.lasts() || *source == VolumeSource::EmptyDir;
+        !mount.is_read_only && volume.is_some_and(|volume| is_storage(&volume.source))
     }
 }
 
-/// Returns the folders of a broker's store.
-fn stores(setting: impl Fn(&str) -> Option<String>) -> Vec<String> {
+/// Returns the directories of a broker's store.
+fn store_directories(setting: impl Fn(&str) -> Option<String>) -> Vec<String> {
     let root = setting("storePathRootDir").unwrap_or_else(|| format!("{HOME}/store"));
     let more = ["storePathCommitLog", "storePathDLedgerCommitLog", "storePathEpochFile", "storePathBrokerIdentity"];
     [root].into_iter().chain(more.into_iter().filter_map(setting)).map(|path| path.trim().to_owned()).collect()
 }
 
-/// Gives the files of claims to the group of the image, where nobody else uses them.
-fn group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let context = subject.spec.get("securityContext");
-    if context.and_then(|context| context.get("fsGroup")).is_some() {
+/// Sets `fsGroup` to the image's group, unless another container uses the same PVCs.
+fn set_fs_group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
+    if subject.spec.security_context("fsGroup").is_some() {
         return;
     }
     let claims = subject.workload.volumes.iter().filter(|volume| matches!(volume.source, VolumeSource::Claim(_)));
@@ -207,11 +206,14 @@ fn group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
     if claims.is_empty() {
         return;
     }
-    let ours: Vec<&Node> = subject.containers(object).into_iter().map(|(_, _, node)| node).collect();
-    let all = super::pod::containers(&subject.path, subject.spec);
-    let others = all.iter().map(|(_, node)| *node).filter(|node| !ours.iter().any(|own| std::ptr::eq(*own, *node)));
-    let uses_claim = |node: &Node| {
-        let mounts = node.items("volumeMounts");
+    let servers: Vec<&Node> = subject.containers(object).into_iter().map(|(_, _, node)| node.node()).collect();
+    let all = subject.spec.containers_with_paths(&subject.path);
+    let others = all
+        .iter()
+        .map(|(_, node)| *node)
+        .filter(|node| !servers.iter().any(|server| std::ptr::eq(*server, node.node())));
+    let uses_claim = |node: view::Container<'_>| {
+        let mounts = node.volume_mounts();
         let names = mounts.iter().filter_map(|mount| mount.get("name").and_then(Node::as_str));
         names.into_iter().any(|name| claims.contains(&name))
     };
@@ -220,7 +222,7 @@ fn group(subject: &Subject<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
     let path = subject.path.clone().key("securityContext");
     steps.set(path.clone().key("fsGroup"), USER, subject.effect);
-    if context.and_then(|context| context.get("fsGroupChangePolicy")).is_none() {
+    if subject.spec.security_context("fsGroupChangePolicy").is_none() {
         steps.set(path.key("fsGroupChangePolicy"), "OnRootMismatch", subject.effect);
     }
 }

@@ -1,9 +1,9 @@
-//! Selectors as Kubernetes reads them.
+//! Serializes label selectors.
 
 use crate::analysis::discovery::{Expression, Selector};
 use crate::yaml::{Value, list, mapping};
 
-/// Returns a selector.
+/// Returns a selector as a Kubernetes `LabelSelector`.
 pub(super) fn selector(selector: &Selector) -> Value {
     let labels = selector.labels.iter().map(|(name, label)| (name, Value::from(label.as_str())));
     let expressions = selector.expressions.iter().map(expression);

@@ -1,60 +1,64 @@
-//! The RocketMQ workload in front of a hardening pass.
+//! The RocketMQ workload that a hardening pass is working on.
 
-use super::{Context, Effect, pod};
+use super::{Context, Effect};
 use crate::analysis::discovery::{Container, Part, Workload};
 use crate::cluster::Role;
 use crate::k8s::documents::Object;
+use crate::k8s::view::{self, PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Node};
 
-/// A workload that runs parts of RocketMQ.
+/// A workload that runs RocketMQ components.
 pub(super) struct Subject<'a> {
-    /// What its manifest told before any pass.
+    /// The workload as discovered, before any pass.
     pub(super) workload: &'a Workload,
-    /// The parts in its Pods.
-    pub(super) parts: Vec<&'a Part>,
-    /// Where the specification of its Pods stands.
+    /// The components in its Pods.
+    pub(super) components: Vec<&'a Part>,
+    /// The path of its Pod spec.
     pub(super) path: FieldPath,
-    /// The specification of its Pods, as the passes before left it.
-    pub(super) spec: &'a Node,
-    /// What a change of its Pods costs.
+    /// Its Pod spec, with the changes of the previous passes.
+    pub(super) spec: PodSpec<'a>,
+    /// The effect of changing its Pod template.
     pub(super) effect: Effect,
 }
 
 impl<'a> Subject<'a> {
-    /// Returns the workload that an object is, if parts of RocketMQ run in its Pods.
-    pub(super) fn of(context: &Context<'a>, object: &'a Object<'_>) -> Option<Self> {
-        let parts: Vec<&Part> = context.parts(object).filter(|part| part.container.is_some()).collect();
-        let workload = context.found.workload(parts.first()?)?;
-        let (path, spec) = pod::spec(object.node)?;
-        Some(Self { workload, parts, path, spec, effect: effect(object) })
+    /// Returns the object as a subject if its Pods run RocketMQ components.
+    pub(super) fn new(context: &Context<'a>, object: &'a Object<'_>) -> Option<Self> {
+        let components: Vec<&Part> =
+            context.components(object).filter(|component| component.container.is_some()).collect();
+        let workload = context.found.workload(components.first()?)?;
+        let (path, spec) = PodSpec::find(object.node)?;
+        Some(Self { workload, components, path, spec, effect: effect(object) })
     }
 
-    /// Returns the parts with their containers as the passes before left them.
-    pub(super) fn containers<'o>(&self, object: &'o Object<'_>) -> Vec<(&'a Part, &'a Container, &'o Node)> {
-        let container = |part: &&'a Part| {
-            let container = part.container.as_ref()?;
-            Some((*part, container, object.node.at(&container.path)?))
+    /// Returns each component with its container, both as discovered and with the changes of the previous passes.
+    pub(super) fn containers<'o>(&self, object: &'o Object<'_>) -> Vec<(&'a Part, &'a Container, view::Container<'o>)> {
+        let container = |component: &&'a Part| {
+            let container = component.container.as_ref()?;
+            Some((*component, container, view::Container::new(object.node.at(&container.path)?)))
         };
-        self.parts.iter().filter_map(container).collect()
+        self.components.iter().filter_map(container).collect()
     }
 
-    /// Returns true when one of these parts runs in its Pods.
+    /// Returns true if its Pods run one of these roles.
     pub(super) fn runs(&self, roles: &[Role]) -> bool {
-        self.parts.iter().any(|part| roles.contains(&part.role))
+        self.components.iter().any(|component| roles.contains(&component.role))
     }
 }
 
-/// What a change of the Pod template costs.
+/// Returns the effect of changing the Pod template.
 fn effect(object: &Object<'_>) -> Effect {
     let strategy = object.node.get("spec").and_then(|spec| spec.get("updateStrategy"));
-    let is_at_once =
+    let is_recreate =
         object.node.at(&FieldPath::from(["spec", "strategy", "type"])).and_then(Node::as_str) == Some("Recreate");
-    let is_manual = strategy.and_then(|strategy| strategy.get("type")).and_then(Node::as_str) == Some("OnDelete");
-    match object.identity.kind.as_str() {
-        "Pod" => Effect::Immutable,
-        "PodTemplate" | "ReplicaSet" | "ReplicationController" => Effect::None,
-        _ if is_manual => Effect::None,
-        "Deployment" if is_at_once => Effect::FullRestart,
+    let is_on_delete = strategy.and_then(|strategy| strategy.get("type")).and_then(Node::as_str) == Some("OnDelete");
+    match WorkloadKind::from_name(&object.identity.kind) {
+        Some(WorkloadKind::Pod) => Effect::Immutable,
+        Some(WorkloadKind::PodTemplate | WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController) => {
+            Effect::None
+        }
+        _ if is_on_delete => Effect::None,
+        Some(WorkloadKind::Deployment) if is_recreate => Effect::FullRestart,
         _ => Effect::RollingRestart,
     }
 }

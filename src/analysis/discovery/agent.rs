@@ -2,10 +2,10 @@
 
 use crate::cluster::naming::{AGENT_DIR, AGENT_JAR};
 
-/// Returns the file name of a path in the agent's mount. The directory has a number if the default one was taken.
+/// Returns the file name of a path in the agent's mount. The directory has a numeric suffix if the default is in use.
 pub(crate) fn file(path: &str) -> Option<&str> {
     let (number, name) = path.strip_prefix(AGENT_DIR)?.split_once('/')?;
-    number.chars().all(|letter| letter == '-' || letter.is_ascii_digit()).then_some(name)
+    number.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)
 }
 
 /// Returns the JVM option that loads the agent, without its arguments; `None` for any other option.

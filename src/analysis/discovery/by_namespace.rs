@@ -1,29 +1,29 @@
-//! Numbers of things by a word, so that a question about one workload does not look at all the others.
+//! A lookup table from keys to indexes, scoped by namespace, so that a query need not scan all objects.
 
 use std::collections::BTreeMap;
 
-/// Numbers of things by a word and by their Kubernetes namespace.
+/// Sorted lists of indexes, by key and by Kubernetes namespace.
 ///
-/// Most words occur once, or in one namespace only. Those cases allocate no list and no second map.
+/// Most keys occur once, or in one namespace only. Those cases allocate no list and no second map.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ByNamespace(BTreeMap<Box<str>, Numbers>);
+pub(super) struct ByNamespace(BTreeMap<Box<str>, Indexes>);
 
 #[derive(Clone, Debug)]
-struct Numbers {
+struct Indexes {
     all: List,
     namespaces: Namespaces,
 }
 
 #[derive(Clone, Debug)]
 enum Namespaces {
-    /// All numbers are in this namespace, or in none.
+    /// All indexes have this namespace, or none has a namespace.
     Same(Option<Box<str>>),
     Mixed(Box<Mixed>),
 }
 
 #[derive(Clone, Debug, Default)]
 struct Mixed {
-    /// The numbers without a namespace, which match every namespace.
+    /// The indexes without a namespace, which match every namespace.
     unnamed: Vec<usize>,
     named: BTreeMap<String, Vec<usize>>,
 }
@@ -47,32 +47,32 @@ enum List {
 impl List {
     fn as_slice(&self) -> &[usize] {
         match self {
-            Self::One(number) => std::slice::from_ref(number),
-            Self::Many(numbers) => numbers,
+            Self::One(index) => std::slice::from_ref(index),
+            Self::Many(indexes) => indexes,
         }
     }
 
-    fn push(&mut self, number: usize) {
+    fn push(&mut self, index: usize) {
         match self {
-            Self::One(first) if *first != number => *self = Self::Many(vec![*first, number]),
+            Self::One(first) if *first != index => *self = Self::Many(vec![*first, index]),
             Self::One(_) => {}
-            Self::Many(numbers) => push_once(numbers, number),
+            Self::Many(indexes) => push_once(indexes, index),
         }
     }
 }
 
-fn push_once(numbers: &mut Vec<usize>, number: usize) {
-    if numbers.last() != Some(&number) {
-        numbers.push(number);
+fn push_once(indexes: &mut Vec<usize>, index: usize) {
+    if indexes.last() != Some(&index) {
+        indexes.push(index);
     }
 }
 
 impl ByNamespace {
-    /// Adds a thing under a word; numbers come in order.
-    pub(super) fn add(&mut self, namespace: Option<&str>, word: &str, number: usize) {
-        let Some(Numbers { all, namespaces }) = self.0.get_mut(word) else {
+    /// Adds an index under a key. Indexes must be added in ascending order.
+    pub(super) fn add(&mut self, namespace: Option<&str>, key: &str, index: usize) {
+        let Some(Indexes { all, namespaces }) = self.0.get_mut(key) else {
             let namespaces = Namespaces::Same(namespace.map(Box::from));
-            self.0.insert(word.into(), Numbers { all: List::One(number), namespaces });
+            self.0.insert(key.into(), Indexes { all: List::One(index), namespaces });
             return;
         };
         if let Namespaces::Same(same) = namespaces
@@ -83,44 +83,44 @@ impl ByNamespace {
             *namespaces = Namespaces::Mixed(Box::new(mixed));
         }
         if let Namespaces::Mixed(mixed) = namespaces {
-            push_once(mixed.list(namespace), number);
+            push_once(mixed.list(namespace), index);
         }
-        all.push(number);
+        all.push(index);
     }
 
-    /// Returns how many things stand under a word, in whatever namespace.
-    pub(super) fn count(&self, word: &str) -> usize {
-        self.0.get(word).map_or(0, |numbers| numbers.all.as_slice().len())
+    /// Returns the number of indexes under a key, across all namespaces.
+    pub(super) fn count(&self, key: &str) -> usize {
+        self.0.get(key).map_or(0, |indexes| indexes.all.as_slice().len())
     }
 
-    /// Returns what stands under these words, in order, but for things of another namespace.
-    pub(super) fn of(&self, namespace: Option<&str>, words: impl IntoIterator<Item = String>) -> InOrder<'_> {
+    /// Returns the indexes under these keys in ascending order, without those of other namespaces.
+    pub(super) fn get(&self, namespace: Option<&str>, keys: impl IntoIterator<Item = String>) -> Merged<'_> {
         let mut lists = Vec::new();
-        for numbers in words.into_iter().filter_map(|word| self.0.get(word.as_str())) {
-            match (namespace, &numbers.namespaces) {
+        for indexes in keys.into_iter().filter_map(|key| self.0.get(key.as_str())) {
+            match (namespace, &indexes.namespaces) {
                 (Some(namespace), Namespaces::Mixed(mixed)) => {
                     lists.push(mixed.unnamed.as_slice());
                     lists.extend(mixed.named.get(namespace).map(Vec::as_slice));
                 }
                 (Some(namespace), Namespaces::Same(Some(same))) if namespace != &**same => {}
-                _ => lists.push(numbers.all.as_slice()),
+                _ => lists.push(indexes.all.as_slice()),
             }
         }
-        InOrder(lists)
+        Merged(lists)
     }
 }
 
-/// The numbers of several lists, each of them in order.
-pub(super) struct InOrder<'a>(Vec<&'a [usize]>);
+/// An iterator that merges sorted lists and removes duplicates.
+pub(super) struct Merged<'a>(Vec<&'a [usize]>);
 
-impl InOrder<'_> {
-    /// Returns the last number without a look at those before.
+impl Merged<'_> {
+    /// Returns the largest index without iterating.
     pub(super) fn greatest(self) -> Option<usize> {
         self.0.iter().filter_map(|list| list.last()).max().copied()
     }
 }
 
-impl Iterator for InOrder<'_> {
+impl Iterator for Merged<'_> {
     type Item = usize;
 
     fn next(&mut self) -> Option<usize> {
@@ -137,21 +137,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_names_no_namespace_is_near_everything() {
-        let mut near = ByNamespace::default();
-        for (number, (namespace, word)) in
+    fn an_entry_without_a_namespace_matches_every_namespace() {
+        let mut table = ByNamespace::default();
+        for (index, (namespace, key)) in
             [(Some("a"), "x"), (None, "x"), (Some("b"), "x"), (Some("a"), "y")].into_iter().enumerate()
         {
-            near.add(namespace, word, number);
-            near.add(namespace, word, number);
+            table.add(namespace, key, index);
+            table.add(namespace, key, index);
         }
-        let of = |namespace, words: &[&str]| -> Vec<usize> {
-            near.of(namespace, words.iter().map(|word| (*word).to_owned())).collect()
+        let get = |namespace, keys: &[&str]| -> Vec<usize> {
+            table.get(namespace, keys.iter().map(|key| (*key).to_owned())).collect()
         };
-        assert_eq!(of(Some("a"), &["x", "y"]), [0, 1, 3]);
-        assert_eq!(of(Some("b"), &["x", "y"]), [1, 2]);
-        assert_eq!(of(Some("c"), &["x", "z"]), [1]);
-        assert_eq!(of(None, &["x", "y", "x"]), [0, 1, 2, 3]);
-        assert_eq!(near.of(Some("a"), ["x".to_owned()]).greatest(), Some(1));
+        assert_eq!(get(Some("a"), &["x", "y"]), [0, 1, 3]);
+        assert_eq!(get(Some("b"), &["x", "y"]), [1, 2]);
+        assert_eq!(get(Some("c"), &["x", "z"]), [1]);
+        assert_eq!(get(None, &["x", "y", "x"]), [0, 1, 2, 3]);
+        assert_eq!(table.get(Some("a"), ["x".to_owned()]).greatest(), Some(1));
     }
 }

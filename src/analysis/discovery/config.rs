@@ -1,4 +1,4 @@
-//! The config files that manifests hold.
+//! Config files in `ConfigMaps`.
 
 use crate::diagnostic::Sentence;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,36 +11,36 @@ use crate::k8s::documents::Identity;
 use crate::rocketmq::properties::{self, Entry as Setting};
 use crate::yaml::{Mapping, Node, base64};
 
-/// A `ConfigMap` that a part of RocketMQ mounts.
+/// A `ConfigMap` that a RocketMQ component uses.
 #[derive(Clone, Debug)]
 pub struct ConfigMap {
-    /// Where it stands.
+    /// Its position in the input.
     pub place: Place,
-    /// What it is.
+    /// Its namespace and name.
     pub identity: Identity,
-    /// Its texts, by key: those of `data`, then what stands in `binaryData`, as far as it is text.
+    /// The entries of `data`, then those of `binaryData` that decode to text.
     pub entries: Vec<ConfigText>,
-    /// Its `binaryData`, by key, as it is written.
+    /// The entries of `binaryData`, still in base64.
     pub binary: Vec<(String, String)>,
 }
 
-/// One text of a `ConfigMap`.
+/// One text entry of a `ConfigMap`, or a standalone config file.
 #[derive(Clone, Debug)]
 pub struct ConfigText {
     /// Its key: the name of the file.
     pub key: String,
     /// The text.
     pub text: Fact<String>,
-    /// What it says: many ask, and it is read once.
+    /// The parsed text, cached because many rules read it.
     content: OnceLock<Content>,
 }
 
-/// What a config file says.
+/// A parsed config file.
 #[derive(Clone, Debug)]
 enum Content {
-    /// `key=value` in lines.
+    /// Java properties.
     Properties(Vec<Setting>),
-    /// One object.
+    /// A JSON object.
     Json(Result<Node, JsonError>),
 }
 
@@ -52,7 +52,7 @@ pub(crate) struct JsonError {
     pub(crate) is_truncated: bool,
 }
 
-/// The number of a config file: of its `ConfigMap`, and of the text in it.
+/// Identifies a config file by its `ConfigMap` and its entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileId {
     /// The index in [`Found::config_maps`].
@@ -61,7 +61,7 @@ pub struct FileId {
     pub entry: usize,
 }
 
-/// The `broker.conf` that official images bring, the same in every version.
+/// The default `broker.conf` in the official images, which is the same in every version.
 static SHIPPED: LazyLock<ConfigText> = LazyLock::new(|| {
     let value = "brokerClusterName = DefaultCluster\nbrokerName = broker-a\nbrokerId = 0\ndeleteWhen = 04\n\
                  fileReservedTime = 48\nbrokerRole = ASYNC_MASTER\nflushDiskType = ASYNC_FLUSH\n";
@@ -71,23 +71,23 @@ static SHIPPED: LazyLock<ConfigText> = LazyLock::new(|| {
 });
 
 impl FileId {
-    /// The `broker.conf` that official images bring: it stands in no `ConfigMap`.
+    /// The default `broker.conf` in the official images, which is in no `ConfigMap`.
     pub const SHIPPED: Self = Self { map: usize::MAX, entry: 0 };
 }
 
 /// The config file that a program reads.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Config {
-    /// None: only the defaults of the program count.
+    /// No file: the program uses its defaults.
     None,
-    /// This one for every Pod, or one for each Pod by its ordinal.
+    /// One file for all Pods, or one file for each Pod ordinal.
     Files(Vec<FileId>),
-    /// One that the manifests do not tell; why, as a clause.
+    /// A file that the manifests do not determine, with the reason as a clause.
     Unknown(Sentence),
 }
 
-/// Keys by which a file is known for that of one part. Others that stand in files of several parts are left out.
-const TELLING: [(Role, &[&str]); 4] = [
+/// The keys that identify the role of a config file. Keys that several roles read are omitted.
+const IDENTIFYING_KEYS: [(Role, &[&str]); 4] = [
     (
         Role::Broker,
         &[
@@ -154,8 +154,8 @@ const TELLING: [(Role, &[&str]); 4] = [
     ),
 ];
 
-/// So many telling keys make a file of a part.
-const ENOUGH: usize = 2;
+/// A file needs at least this many identifying keys to count as a config file.
+const MIN_IDENTIFYING_KEYS: usize = 2;
 
 impl ConfigMap {
     /// Returns true for an object that has the fields of a `ConfigMap`, but no `kind`.
@@ -175,8 +175,9 @@ impl ConfigMap {
             let field = crate::yaml::FieldPath::from([field]).key(entry.key.as_str()).to_string();
             ConfigText::new(&entry.key, Fact { value, field, location, section: None })
         };
-        let plain = |entry: &crate::yaml::Entry| Some(text("data", entry, entry.value.as_str()?.to_owned()));
-        // `kubectl create configmap --from-file` puts a file there that is not UTF-8, for the sake of a comment.
+        let from_data = |entry: &crate::yaml::Entry| Some(text("data", entry, entry.value.as_str()?.to_owned()));
+        // `kubectl create configmap --from-file` uses `binaryData` for a file that is not UTF-8, even if only a comment
+        // is not.
         let decoded = |entry: &crate::yaml::Entry| {
             let bytes = base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
             Some(text(BINARY, entry, String::from_utf8_lossy(&bytes).into_owned()))
@@ -185,17 +186,17 @@ impl ConfigMap {
         Self {
             place,
             identity,
-            entries: entries("data").filter_map(plain).chain(entries(BINARY).filter_map(decoded)).collect(),
+            entries: entries("data").filter_map(from_data).chain(entries(BINARY).filter_map(decoded)).collect(),
             binary: entries(BINARY).filter_map(binary).collect(),
         }
     }
 }
 
-/// The field of a `ConfigMap` for what is not UTF-8.
+/// The `ConfigMap` field for content that is not UTF-8.
 const BINARY: &str = "binaryData";
 
 impl ConfigText {
-    /// Takes a text with its name; `text` says where it stands.
+    /// Creates a config file from its name and its located text.
     pub fn new(key: &str, text: Fact<String>) -> Self {
         Self { key: key.to_owned(), text, content: OnceLock::new() }
     }
@@ -213,7 +214,7 @@ impl ConfigText {
         })
     }
 
-    /// Returns the settings of a file that has them in lines.
+    /// Returns the entries of a properties file; empty for JSON.
     pub fn settings(&self) -> &[Setting] {
         match self.content() {
             Content::Properties(settings) => settings,
@@ -243,11 +244,14 @@ impl ConfigText {
         }
     }
 
-    /// Returns each key with its line, counted from 1, and its value.
+    /// Returns the line number (from 1), the key and the value of each entry.
     pub fn lines(&self) -> Vec<(usize, String, String)> {
         let node = match self.content() {
             Content::Properties(settings) => {
-                return settings.iter().map(|one| (one.line, one.key.clone(), one.value.clone())).collect();
+                return settings
+                    .iter()
+                    .map(|setting| (setting.line, setting.key.clone(), setting.value.clone()))
+                    .collect();
             }
             Content::Json(node) => node,
         };
@@ -263,7 +267,7 @@ impl ConfigText {
         entries.map(|entry| (line(&entry.key), entry.key.clone(), value(&entry.value))).collect()
     }
 
-    /// Returns what the file says of a key, as the program reads it: the last entry counts.
+    /// Returns the value of a key. The last entry wins, as in RocketMQ.
     fn get(&self, key: &str) -> Option<String> {
         match self.content() {
             Content::Properties(settings) => {
@@ -273,22 +277,25 @@ impl ConfigText {
         }
     }
 
-    /// Returns true for a text out of `binaryData`: nobody writes one of these by hand.
+    /// Returns true if the text was decoded from `binaryData`, which users do not edit by hand.
     pub fn is_binary(&self) -> bool {
         self.text.field.starts_with(BINARY)
     }
 
-    /// Returns the part whose file this is, with the keys that tell it.
+    /// Returns the role that this config file is for, with the keys that identify it.
     pub fn telling_keys(&self) -> Option<(Role, Vec<String>)> {
         let keys = self.keys();
-        let of_role = |(role, telling): &(Role, &[&str])| {
-            let found: Vec<String> =
-                keys.iter().filter(|key| telling.contains(key)).map(|key| (*key).to_owned()).collect();
-            (*role, found)
+        let matches_for = |(role, identifying): &(Role, &[&str])| {
+            let matches: Vec<String> =
+                keys.iter().filter(|key| identifying.contains(key)).map(|key| (*key).to_owned()).collect();
+            (*role, matches)
         };
-        let best = TELLING.iter().map(of_role).max_by_key(|(role, found)| (found.len(), std::cmp::Reverse(*role)))?;
-        // The file that RocketMQ ships for proxies has this key alone.
-        if best.1.len() >= ENOUGH || best.1 == ["rocketMQClusterName"] {
+        let best = IDENTIFYING_KEYS
+            .iter()
+            .map(matches_for)
+            .max_by_key(|(role, matches)| (matches.len(), std::cmp::Reverse(*role)))?;
+        // RocketMQ's default proxy config has only this key.
+        if best.1.len() >= MIN_IDENTIFYING_KEYS || best.1 == ["rocketMQClusterName"] {
             return Some(best);
         }
         (self.has_proxy_name() && !keys.is_empty())
@@ -296,7 +303,7 @@ impl ConfigText {
     }
 }
 
-/// Reads a switch as Java does: with a blank behind `true` it is off.
+/// Parses a boolean as Java does: `true` with trailing whitespace is false.
 pub(super) fn is_true(value: &str) -> bool {
     value.eq_ignore_ascii_case("true")
 }
@@ -310,14 +317,14 @@ impl Found {
         self.config_maps.get(id.map)?.entries.get(id.entry)
     }
 
-    /// Returns what a file says of a key, as the program reads it: the last entry counts.
+    /// Returns the value of a key in a config file. The last entry wins, as in RocketMQ.
     pub fn setting(&self, id: FileId, key: &str) -> Option<String> {
         self.file(id)?.get(key)
     }
 
-    /// Returns what every Pod of a part is told about a key; nothing when they differ or when it is not known.
-    pub fn common_setting(&self, part: &Part, key: &str) -> Option<String> {
-        let Config::Files(files) = &part.config else { return None };
+    /// Returns the value of a key if all Pods of a component have the same; `None` if they differ or it is unknown.
+    pub fn common_setting(&self, component: &Part, key: &str) -> Option<String> {
+        let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));
         let first = values.next()??;
         values.all(|value| value.as_ref() == Some(&first)).then_some(first)
@@ -329,14 +336,14 @@ mod tests {
     use super::*;
     use crate::k8s::documents::{has_settings, is_foreign};
 
-    fn telling(text: &str) -> Option<(Role, usize)> {
+    fn identify(text: &str) -> Option<(Role, usize)> {
         let fact = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-        let found = ConfigText::new("a", fact).telling_keys()?;
-        Some((found.0, found.1.len()))
+        let identified = ConfigText::new("a", fact).telling_keys()?;
+        Some((identified.0, identified.1.len()))
     }
 
     #[test]
-    fn files_are_known_by_their_keys_and_not_by_their_names() {
+    fn config_files_are_identified_by_keys_not_by_name() {
         for (text, want) in [
             ("brokerClusterName=a\nbrokerName = b\n", Some((Role::Broker, 2))),
             ("# broker.conf\nlistenPort=10911\nbrokerName=a\n", None),
@@ -347,7 +354,7 @@ mod tests {
             ("server {\n  listen 80;\n}\n", None),
             ("", None),
         ] {
-            assert_eq!(telling(text), want, "{text}");
+            assert_eq!(identify(text), want, "{text}");
         }
     }
 
@@ -366,11 +373,11 @@ mod tests {
     }
 
     #[test]
-    fn no_config_file_is_overlooked() {
-        for (role, keys) in TELLING {
-            for (number, one) in keys.iter().enumerate() {
-                for other in keys.iter().skip(number + 1) {
-                    let text = format!("{one}=\n{other}=\n");
+    fn the_prefilter_passes_every_config_file() {
+        for (role, keys) in IDENTIFYING_KEYS {
+            for (index, first) in keys.iter().enumerate() {
+                for second in keys.iter().skip(index + 1) {
+                    let text = format!("{first}=\n{second}=\n");
                     assert!(!is_foreign(text.as_bytes()) || has_settings(text.as_bytes()), "{role:?}: {text}");
                 }
             }

@@ -1,4 +1,4 @@
-//! What config files set, line by line.
+//! The entries of config files, with their source locations.
 
 use std::collections::BTreeSet;
 use std::ops::{Deref, Range};
@@ -9,17 +9,17 @@ use crate::cluster::model::Known;
 use crate::cluster::{ConfigEntry, Fact};
 use crate::diagnostic::source::{Location, Sources, Span};
 
-/// The lines of config files, in order, and what a server makes of them.
+/// The entries of config files in order, with lookups that follow RocketMQ's rules.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Entries(pub(crate) Vec<ConfigEntry>);
 
 impl Entries {
-    /// Returns the line of a key, as RocketMQ reads it: the last one counts.
+    /// Returns the entry for a key. The last one wins, as in RocketMQ.
     pub(crate) fn get(&self, key: &str) -> Option<&ConfigEntry> {
         self.0.iter().rfind(|entry| entry.key.value == key)
     }
 
-    /// Returns every value of a key: the file of each Pod can have another.
+    /// Returns every value of a key, because each Pod can have its own file.
     pub(crate) fn all(&self, key: &'static str) -> impl Iterator<Item = &Fact<String>> {
         self.0.iter().filter(move |entry| entry.key.value == key).map(|entry| &entry.value)
     }
@@ -32,7 +32,7 @@ impl Entries {
         self.says(key)?.parse().ok()
     }
 
-    /// Returns the line that switches something on.
+    /// Returns the entry for a key if its value is `true`.
     pub(crate) fn switch(&self, key: &str) -> Option<&ConfigEntry> {
         self.get(key).filter(|entry| is_true(&entry.value))
     }
@@ -41,7 +41,7 @@ impl Entries {
         self.switch(key).is_some()
     }
 
-    /// Returns true when controllers or Raft say who is the master, and how many copies count.
+    /// Returns true if controllers or DLedger elect the master and decide the replication quorum.
     pub(crate) fn is_elected(&self) -> bool {
         ELECTING.iter().any(|key| self.is_on(key))
     }
@@ -55,37 +55,37 @@ impl Deref for Entries {
     }
 }
 
-/// The keys that let brokers elect their master.
+/// The keys that enable master election.
 pub(crate) const ELECTING: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
 
-/// Returns what the config files of a part set: those of several Pods say mostly the same.
+/// Returns the distinct entries in the config files of a component. The files of its Pods are mostly identical.
 ///
-/// Many charts mount a file that a script completes at the start of each Pod. What stands in it counts all the same, but for
-/// the places that the script fills.
+/// Many charts mount a template that a startup script completes. Its entries count too, except those with placeholders.
 ///
 /// # Errors
 ///
-/// Why the file is not known, as a clause.
-pub(crate) fn entries(found: &Found, sources: &Sources, part: &Part) -> Known<Entries> {
-    let (files, is_template) = (part.likely_files(), matches!(part.config, Config::Unknown(_)));
-    if let (Config::Unknown(why), []) = (&part.config, files) {
+/// Why the file is unknown, as a clause.
+pub(crate) fn entries(inventory: &Found, sources: &Sources, component: &Part) -> Known<Entries> {
+    let (files, is_template) = (component.likely_files(), matches!(component.config, Config::Unknown(_)));
+    if let (Config::Unknown(why), []) = (&component.config, files) {
         return Err(why.clone());
     }
     let mut seen: BTreeSet<String> = BTreeSet::new();
-    let is_open = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
-    let all = files.iter().filter_map(|file| found.file(*file)).flat_map(|file| entries_of(sources, file));
-    let own = all.filter(|one| !is_open(&one.value) && seen.insert(format!("{}={}", *one.key, *one.value)));
-    Ok(Entries(own.collect()))
+    let has_placeholder = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
+    let all = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| entries_of(sources, file));
+    let distinct =
+        all.filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
+    Ok(Entries(distinct.collect()))
 }
 
-/// Returns what one config file sets.
+/// Returns the entries of one config file.
 pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
     let text = &file.text;
-    let lines = text.location.map(|whole| lines(sources, whole)).unwrap_or_default();
+    let lines = text.location.map(|whole| line_locations(sources, whole)).unwrap_or_default();
     let entry = |(line, key, value): (usize, String, String)| {
         let location = lines.get(line - 1).copied().or(text.location);
-        let place = Fact { location, section: None, ..text.with(()) };
-        ConfigEntry { key: place.with(key), value: place.with(value) }
+        let located = Fact { location, section: None, ..text.with(()) };
+        ConfigEntry { key: located.with(key), value: located.with(value) }
     };
     file.lines().into_iter().map(entry).collect()
 }
@@ -104,7 +104,7 @@ impl Locator {
             next += line.len();
             next - line.trim_start().len()
         });
-        let located = file.text.location.map(|whole| lines(sources, whole)).unwrap_or_default();
+        let located = file.text.location.map(|whole| line_locations(sources, whole)).unwrap_or_default();
         // YAML has line breaks besides `\n`, with which the lines of the input are not those of the text.
         let is_aligned = file.text.lines().zip(&located).all(|(line, at)| sources.slice(*at) == Some(line.trim()));
         Self { whole: file.text.location, lines: starts.zip(located).filter(|_| is_aligned).collect() }
@@ -120,23 +120,23 @@ impl Locator {
         let Range { start, end } = span.range();
         let index = self.lines.partition_point(|(first, line)| first + line.span.range().len() < start);
         let Some((first, line)) = self.lines.get(index).or(self.lines.last()) else { return self.whole };
-        let moved =
+        let translate =
             |offset: usize| (line.span.range().start + offset).saturating_sub(*first).min(line.span.range().end);
-        Some(Location { span: Span::new(moved(start), moved(end)), ..*line })
+        Some(Location { span: Span::new(translate(start), translate(end)), ..*line })
     }
 }
 
-/// Returns the places of the lines of a text that is written line by line; nothing for any other.
-fn lines(sources: &Sources, whole: Location) -> Vec<Location> {
+/// Returns the location of each line of a whole file or a literal block scalar; empty for any other scalar style.
+fn line_locations(sources: &Sources, whole: Location) -> Vec<Location> {
     let Some(source) = sources.get(whole.source) else { return Vec::new() };
     let is_file = whole.span.range() == (0..source.text.len());
     let text = source.text.get(whole.span.range()).unwrap_or_default();
     let (header, lines) = if is_file { ("|", text) } else { text.split_once('\n').unwrap_or_default() };
     let mut next = whole.span.range().end - lines.len();
-    let place = |line: &str| {
+    let locate = |line: &str| {
         let start = next + line.len() - line.trim_start().len();
         next += line.len();
         Location { source: whole.source, span: Span::new(start, start + line.trim().len()) }
     };
-    if header.starts_with('|') { lines.split_inclusive('\n').map(place).collect() } else { Vec::new() }
+    if header.starts_with('|') { lines.split_inclusive('\n').map(locate).collect() } else { Vec::new() }
 }

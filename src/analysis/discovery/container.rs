@@ -1,117 +1,110 @@
-//! What one container of a Pod tells.
+//! The facts about one container.
 
 use super::evidence::{self, Evidence, Weight};
+use super::fact::fact;
 use super::files::Files;
+use super::home;
 use super::layout;
 use super::shell;
 use super::start::{Program, Start};
-use super::store;
 use super::variables::Variables;
 use super::volume::{self, Mount, Mounted, POD, Volume};
 use super::{Environment, Image, ServicePort, TargetPort, Variable, Workload};
 use crate::cluster::naming::{CONFIG_DIR, JOINED_CONFIG_DIR};
 use crate::cluster::{Fact, Memory, Role};
+use crate::k8s::view::{self, PodSpec};
 use crate::yaml::{FieldPath, Node, Value};
 
-/// A container as far as its manifest tells.
+/// A container, as its manifest describes it.
 #[derive(Clone, Debug)]
 pub struct Container {
     /// Its name in the Pod.
     pub name: String,
-    /// Where it stands in the object.
+    /// Its path in the object.
     pub path: FieldPath,
     /// Its image.
     pub image: Option<Fact<Image>>,
-    /// What it runs.
+    /// Its parsed command.
     pub start: Start,
-    /// Its words and variables.
+    /// Its arguments and environment variables.
     pub environment: Environment,
     /// The ports that it declares, with their names.
     pub ports: Vec<(Option<String>, Fact<u16>)>,
-    /// Those of them that are ports of its node too, each with its number there.
+    /// Its host ports, as pairs of `containerPort` and `hostPort`.
     pub(crate) host_ports: Vec<(u16, u16)>,
-    /// What is mounted in it.
+    /// Its volume mounts.
     pub mounts: Vec<Mount>,
-    /// What is mounted in the init containers of its Pod, where these can have made its config file.
-    pub(super) prepared: Vec<Mount>,
-    /// The home of the user that runs it, as far as that is known.
+    /// The mounts of the Pod's init containers, if one of those may have generated its config file.
+    pub(super) init_mounts: Vec<Mount>,
+    /// The home directory of its user, if known.
     pub home: Option<String>,
-    /// True when RocketMQ is installed where official images have it, as far as its manifest tells.
+    /// True if RocketMQ appears to be installed in the same directory as in the official images.
     pub has_usual_layout: bool,
-    /// The folder in which it starts, as far as its manifest and its image tell.
+    /// Its working directory, if the manifest or the image determines it.
     pub starts_in: Option<String>,
-    /// True for a console that asks for a login, as far as its manifest tells.
+    /// True if the manifest shows that a RocketMQ Dashboard in it requires a login.
     pub asks_for_login: bool,
-    /// What it asks for and may have, and the heap in it.
+    /// Its resource requests and limits, and its JVM heap.
     pub memory: Memory,
-    /// The variable from which images that write their own config file take `brokerName`.
+    /// The `brokerName` from an environment variable, for images that generate their own config file.
     pub broker_name: Option<String>,
-    /// What variables tell such images and scripts beside it: `brokerId` and `brokerRole`, where they are set.
+    /// The `brokerId` and `brokerRole` from environment variables, for such images and for startup scripts.
     pub told: Vec<(&'static str, String)>,
-    /// What tells that it is of RocketMQ.
+    /// The evidence that it belongs to RocketMQ.
     pub(super) evidence: Vec<Evidence>,
-    /// The config file of each of its programs, in their order; of a container without any, one.
-    pub(super) targets: Vec<ToldConfig>,
+    /// The config file argument of each program, in order. A container without a known program has one entry.
+    pub(super) targets: Vec<ConfigArg>,
 }
 
-/// The config file that a program is told to read.
+/// The config file that a program's arguments name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum ToldConfig {
-    /// None.
+pub(super) enum ConfigArg {
+    /// No config file.
     None,
-    /// A key of one of these `ConfigMaps`; [`POD`] stands in it for the name of the Pod.
+    /// Candidate pairs of `ConfigMap` name and key. [`POD`] in a key is a placeholder for the Pod name.
     Keys(Vec<(String, String)>),
-    /// The one that the official image brings for brokers.
+    /// The default `broker.conf` in the official image.
     Shipped,
-    /// One that the manifest does not tell; why, as a clause. A file that is mounted can have become it.
+    /// An unknown file that may be generated from a mounted one, with the reason as a clause.
     Unknown(&'static str),
-    /// The same, where nobody reads what is mounted.
+    /// An unknown file that is not generated from a mounted one.
     Elsewhere(&'static str),
-    /// The same, where official images have nothing.
+    /// A path that does not exist in the official image.
     Missing(&'static str),
 }
 
-const OF_IMAGE: &str = "it is a file of the image";
+const IN_IMAGE: &str = "it is a file of the image";
 const MADE_ELSEWHERE: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
 
-/// What is around a container.
+/// The Pod that a container belongs to.
 #[derive(Clone, Copy)]
-pub(super) struct Around<'a> {
+pub(super) struct PodContext<'a> {
     pub(super) volumes: &'a [Volume],
     pub(super) workload: &'a str,
-    /// The init containers of the Pod.
-    pub(super) init: &'a [Node],
-    /// The user that the Pod asks for.
-    pub(super) user: Option<i64>,
-}
-
-/// Makes a fact of what a node says.
-pub(super) fn fact<T>(value: T, field: &FieldPath, node: &Node) -> Fact<T> {
-    Fact { value, field: field.to_string(), location: node.location, section: None }
+    pub(super) spec: PodSpec<'a>,
 }
 
 impl Container {
-    /// Reads a container.
-    pub(super) fn of(node: &Node, path: FieldPath, around: &Around<'_>) -> Self {
-        let mut variables = Variables::of(node);
-        let name = node.get("name").and_then(Node::as_str).unwrap_or_default().to_owned();
+    /// Reads the container at `path`.
+    pub(super) fn new(node: view::Container<'_>, path: FieldPath, pod: &PodContext<'_>) -> Self {
+        let mut variables = Variables::of(&node);
+        let name = node.name().unwrap_or_default().to_owned();
         let image_node = node.get("image").filter(|image| image.as_str().is_some());
         let image = image_node
-            .map(|found| fact(Image::of(found.as_str().unwrap_or_default()), &path.clone().key("image"), found));
-        let start = Start::of(node, |word| variables.expanded(word));
-        let mounts = volume::mounts(node, |text| variables.expanded(text));
+            .map(|image| fact(Image::of(image.as_str().unwrap_or_default()), &path.clone().key("image"), image));
+        let start = Start::of(&node, |word| variables.expanded(word));
+        let mounts = volume::mounts(&node, |text| variables.expanded(text));
         let ports = declared_ports(node, &path);
         let installed = layout::installed(node, &mounts, image.as_deref());
-        let home = store::home(node, image.as_deref(), around.user)
-            .or_else(|| layout::home(installed.as_deref(), node, &mounts, around.user));
-        let told = |key| variables.setting(key).filter(|value| !value.is_empty()).map(str::to_owned);
-        let broker_name = told("brokerName");
-        let told = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, told(key)?))).collect();
+        let home = home::directory(home::run_as_user(node, pod.spec), image.as_deref(), installed.as_deref(), &mounts);
+        let from_env = |key| variables.setting(key).filter(|value| !value.is_empty()).map(str::to_owned);
+        let broker_name = from_env("brokerName");
+        let told = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, from_env(key)?))).collect();
         let has_usual_layout = installed.is_some();
-        // A variable of the manifest does not move what the image has fixed.
-        let of_image =
+        // Setting `ROCKETMQ_HOME` in the manifest does not change the image's working directory.
+        let image_default =
             || installed.as_deref().or_else(|| variables.get("ROCKETMQ_HOME")).map(|home| format!("{home}/bin"));
-        let starts_in = node.get("workingDir").and_then(Node::as_str).map(str::to_owned).or_else(of_image);
+        let starts_in = node.get("workingDir").and_then(Node::as_str).map(str::to_owned).or_else(image_default);
         variables.preset("HOSTNAME", POD);
         if let Some(installed) = installed {
             variables.preset("ROCKETMQ_HOME", installed);
@@ -126,9 +119,9 @@ impl Container {
             start,
             environment: Environment::default(),
             ports,
-            host_ports: node.items("ports").iter().filter_map(host_port).collect(),
+            host_ports: node.ports().iter().filter_map(host_port).collect(),
             mounts,
-            prepared: Vec::new(),
+            init_mounts: Vec::new(),
             home,
             asks_for_login: false,
             memory,
@@ -137,29 +130,30 @@ impl Container {
             evidence,
             targets,
         };
-        container.evidence = evidence::in_container(&container, node, around);
+        container.evidence = evidence::in_container(&container, node, pod);
         if container.image.as_ref().is_some_and(|image| image.is_official()) {
-            container.start.through_entrypoint();
+            container.start.apply_entrypoint();
         }
-        let target = |program: &Program| container.target(program, &variables, around.volumes);
-        let targets: Vec<ToldConfig> = container.start.programs.iter().map(target).collect();
+        let target = |program: &Program| container.target(program, &variables, pod.volumes);
+        let targets: Vec<ConfigArg> = container.start.programs.iter().map(target).collect();
         container.targets = if targets.is_empty() { vec![container.default_target()] } else { targets };
-        if container.targets.contains(&ToldConfig::Unknown(MADE_ELSEWHERE)) {
-            container.prepared = around.init.iter().flat_map(|init| volume::mounts(init, str::to_owned)).collect();
+        if container.targets.contains(&ConfigArg::Unknown(MADE_ELSEWHERE)) {
+            container.init_mounts =
+                pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
         }
         if !container.evidence.is_empty() {
-            container.memory = Memory::of(node, &container.path);
-            container.environment = Environment::of(node, &container.path);
+            container.memory = Memory::from_resources(&node, &container.path);
+            container.environment = Environment::new(node, &container.path);
         }
         container
     }
 
-    /// Adds what its variables tell, now that those of `ConfigMaps` are known too.
+    /// Resolves environment variables from `ConfigMaps`, and updates the facts that depend on them.
     pub(super) fn complete(&mut self, role: Role, workload: &Workload, files: &Files<'_>) {
         self.environment.complete(workload, files);
         let (environment, image) = (&self.environment, self.image.as_deref());
-        self.memory.take_heap(environment.heap_options(role, image));
-        if let Some(home) = store::told_home(environment.java_options(image)) {
+        self.memory.set_heap(environment.heap_options(role, image));
+        if let Some(home) = home::from_jvm_options(environment.java_options(image)) {
             self.home = home.starts_with('/').then(|| home.to_owned());
         }
         self.asks_for_login |= role == Role::Console && asks_for_login(environment);
@@ -167,10 +161,10 @@ impl Container {
 
     /// Returns its port of this name.
     pub(crate) fn named_port(&self, name: &str) -> Option<u16> {
-        self.ports.iter().find(|(own, _)| own.as_deref() == Some(name)).map(|(_, number)| number.value)
+        self.ports.iter().find(|(port_name, _)| port_name.as_deref() == Some(name)).map(|(_, number)| number.value)
     }
 
-    /// Returns the port in it to which a port of a Service leads.
+    /// Returns the container port that a Service port targets.
     pub(crate) fn port_behind(&self, port: &ServicePort) -> Option<u16> {
         match &port.target {
             TargetPort::Number(number) => Some(*number),
@@ -178,97 +172,100 @@ impl Container {
         }
     }
 
-    /// Returns true for an official image, and for a copy of one under the same name.
+    /// Returns true for an official image, or a mirror of one with the same name.
     pub fn is_copy(&self) -> bool {
         self.image.as_ref().is_some_and(|image| image.is_official() || image.name == "rocketmq")
     }
 
-    /// Returns true for an image whose user has one of two homes: copies of official ones, and those of the operator.
-    pub(super) fn has_usual_home(&self) -> bool {
-        const OF_OPERATOR: &str = "apacherocketmq/rocketmq-broker";
-        self.has_usual_layout || self.image.as_ref().is_some_and(|image| image.reference.starts_with(OF_OPERATOR))
+    /// Returns true if the home directory is `/home/rocketmq` or `/root`: in official images, mirrors and operator
+    /// images.
+    pub(super) fn has_standard_home(&self) -> bool {
+        const OPERATOR_IMAGE: &str = "apacherocketmq/rocketmq-broker";
+        self.has_usual_layout || self.image.as_ref().is_some_and(|image| image.reference.starts_with(OPERATOR_IMAGE))
     }
 
-    /// Returns true when a program is told to read a config file that is not there.
-    pub(super) fn misses_file(&self) -> bool {
-        self.targets.iter().any(|target| matches!(target, ToldConfig::Missing(_)))
+    /// Returns true if a program's arguments name a config file that does not exist.
+    pub(super) fn lacks_config_file(&self) -> bool {
+        self.targets.iter().any(|target| matches!(target, ConfigArg::Missing(_)))
     }
 
-    /// Returns true when it can be of RocketMQ, before the config files are known.
+    /// Returns true if the container may belong to RocketMQ. This is decided before the config files are known.
     pub(super) fn is_candidate(&self, volumes: &[Volume]) -> bool {
         let is_map = |mount: &Mount| {
             let volume = volumes.iter().find(|volume| volume.name == mount.volume);
             volume.is_some_and(|volume| matches!(volume.source, volume::VolumeSource::ConfigMaps(_)))
         };
-        let has_more = self.evidence.iter().any(|sign| sign.weight > Weight::Weak);
-        has_more || (!self.evidence.is_empty() && self.mounts.iter().any(is_map))
+        let has_stronger_evidence = self.evidence.iter().any(|evidence| evidence.weight > Weight::Weak);
+        has_stronger_evidence || (!self.evidence.is_empty() && self.mounts.iter().any(is_map))
     }
 
-    /// Returns true for a path at which official images have nothing.
-    fn has_no(&self, path: &str) -> bool {
+    /// Returns true if the image is official and does not contain this path.
+    fn image_lacks(&self, path: &str) -> bool {
         self.image.as_ref().is_some_and(|image| image.is_official()) && !layout::is_installed(path)
     }
 
-    /// Without a known program the file is unknown, as the image decides.
-    fn default_target(&self) -> ToldConfig {
-        ToldConfig::Unknown(if self.start.has_command {
+    /// Without a known program, the image decides which file is read.
+    fn default_target(&self) -> ConfigArg {
+        ConfigArg::Unknown(if self.start.has_command {
             "its command starts no program of RocketMQ that `rmq` knows"
         } else {
             "the entrypoint of the image chooses it"
         })
     }
 
-    /// Returns the folder in which a program starts: where the container does, or where its command has gone before.
+    /// Returns the working directory of a program: that of the container, after any `cd` commands before the program.
     pub fn folder(&self, program: &Program) -> Option<String> {
         let line = self.start.line.as_ref().map_or("", |line| &line.text);
         let commands = shell::read(line).commands;
         let before = commands.iter().take_while(|command| command.range.end <= program.range.start);
-        before.fold(self.starts_in.clone(), |folder, command| volume::entered(folder, &command.words))
+        before.fold(self.starts_in.clone(), |directory, command| volume::entered(directory, &command.words))
     }
 
-    fn target(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ToldConfig {
-        let Some(written) = program.config_path() else {
+    fn target(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ConfigArg {
+        let Some(argument) = program.config_path() else {
             return match program.role {
-                Role::Proxy => ToldConfig::Unknown("the command does not name it, so it is the one in the image"),
-                _ => ToldConfig::None,
+                Role::Proxy => ConfigArg::Unknown("the command does not name it, so it is the one in the image"),
+                _ => ConfigArg::None,
             };
         };
-        let in_shell = self.start.line.as_ref().map_or(Some(written.to_owned()), |_| variables.in_shell(written));
+        let in_shell = self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
         let Some(path) = in_shell else {
-            return ToldConfig::Unknown("its path is put together by a shell");
+            return ConfigArg::Unknown("its path is put together by a shell");
         };
-        let is_prepared = self.start.line.as_ref().is_some_and(|line| shell::prepares(&line.text, &program.range));
+        let is_prepared =
+            self.start.line.as_ref().is_some_and(|line| shell::may_write_config(&line.text, &program.range));
         let unknown = |why, can_be_mounted: bool| {
-            if can_be_mounted { ToldConfig::Unknown(why) } else { ToldConfig::Elsewhere(why) }
+            if can_be_mounted { ConfigArg::Unknown(why) } else { ConfigArg::Elsewhere(why) }
         };
         let Some(path) = volume::absolute(&path, self.folder(program).as_deref()) else {
-            let can_be_mounted = is_prepared || self.mounts.iter().any(|mount| layout::ends_alike(&mount.path, &path));
-            let is_of_image = self.is_copy() && program.role == Role::Broker && path.ends_with("conf/broker.conf");
-            return if is_of_image && !can_be_mounted {
-                ToldConfig::Shipped
+            let can_be_mounted =
+                is_prepared || self.mounts.iter().any(|mount| layout::may_match_mount(&mount.path, &path));
+            let is_default_file = self.is_copy() && program.role == Role::Broker && path.ends_with("conf/broker.conf");
+            return if is_default_file && !can_be_mounted {
+                ConfigArg::Shipped
             } else {
                 unknown("its path depends on the working directory", can_be_mounted)
             };
         };
-        // What `rmq` joins with Secrets is a file of the ConfigMap beside it.
+        // `rmq` merges Secrets into a copy of the config file. The original is in the ConfigMap, under the same name.
         let path = path.strip_prefix(JOINED_CONFIG_DIR).map_or(path.clone(), |file| format!("{CONFIG_DIR}{file}"));
         match volume::file_at(volumes, &self.mounts, &path) {
             Mounted::ConfigMaps(maps, file) => {
                 let keys = maps.iter().filter_map(|map| Some((map.name.clone(), map.key(&file)?.to_owned())));
-                ToldConfig::Keys(keys.collect())
+                ConfigArg::Keys(keys.collect())
             }
-            Mounted::Volume(_) => ToldConfig::Unknown(MADE_ELSEWHERE),
+            Mounted::Volume(_) => ConfigArg::Unknown(MADE_ELSEWHERE),
             Mounted::Image if program.role == Role::Broker && !is_prepared && layout::is_shipped(&path) => {
-                ToldConfig::Shipped
+                ConfigArg::Shipped
             }
-            Mounted::Image if !is_prepared && self.has_no(&path) => ToldConfig::Missing(OF_IMAGE),
-            Mounted::Image => unknown(OF_IMAGE, is_prepared),
+            Mounted::Image if !is_prepared && self.image_lacks(&path) => ConfigArg::Missing(IN_IMAGE),
+            Mounted::Image => unknown(IN_IMAGE, is_prepared),
         }
     }
 }
 
-fn declared_ports(node: &Node, path: &FieldPath) -> Vec<(Option<String>, Fact<u16>)> {
-    let declared = node.items("ports");
+fn declared_ports(node: view::Container<'_>, path: &FieldPath) -> Vec<(Option<String>, Fact<u16>)> {
+    let declared = node.ports();
     let port = |(index, port): (usize, &Node)| {
         let number = port.get("containerPort")?;
         let Value::Int(value) = number.value else { return None };
@@ -284,30 +281,18 @@ fn host_port(port: &Node) -> Option<(u16, u16)> {
     number("containerPort").zip(number("hostPort"))
 }
 
-/// Returns the texts of a container in which options of Java can stand.
-pub fn texts(container: &Node) -> impl Iterator<Item = &str> {
-    let list = |field: &str| container.items(field).iter();
-    let values = list("env").filter_map(|entry| entry.get("value"));
-    list("command").chain(list("args")).chain(values).filter_map(Node::as_str)
-}
-
-/// The dashboard takes its settings as variables, as options of Java, or from a file that is mounted.
+/// The Dashboard reads its settings from environment variables, JVM options or a mounted file.
+/// This checks the first two.
 fn asks_for_login(environment: &Environment) -> bool {
-    // A value out of a Secret is hardly there to say no.
+    // A value that comes from a Secret is unlikely to be `false`.
     let is_on =
         |variable: &Variable| variable.value.as_ref().is_none_or(|flag| flag.trim().eq_ignore_ascii_case("true"));
     environment.variables.iter().any(|variable| is_login_option(&variable.name) && is_on(variable))
         || environment.mentions(&["loginRequired=true", "login.required=true", "login-required=true"])
 }
 
-/// Spring takes `rocketmq.config.loginRequired` as it is, and as `ROCKETMQ_CONFIG_LOGINREQUIRED`.
+/// Spring accepts both `rocketmq.config.loginRequired` and `ROCKETMQ_CONFIG_LOGINREQUIRED`.
 fn is_login_option(name: &str) -> bool {
     let letters: String = name.chars().filter(char::is_ascii_alphabetic).collect();
     letters.eq_ignore_ascii_case("rocketmqconfigloginrequired")
-}
-
-/// Returns the entry of a variable of a container.
-pub(super) fn variable<'a>(node: &'a Node, name: &str) -> Option<&'a Node> {
-    let entries = node.items("env");
-    entries.iter().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
 }

@@ -1,82 +1,90 @@
-//! The config files that the `ConfigMaps` of a stream hold, and which of them a container sees.
+//! The config files in the `ConfigMaps` of the input, and which of them a container can see.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use super::by_namespace::ByNamespace;
 use super::config::{Config, ConfigMap, ConfigText, FileId};
-use super::container::{Container, ToldConfig};
+use super::container::{ConfigArg, Container};
 use super::volume::{POD, Volume};
 use super::{Role, Workload};
 use crate::diagnostic::say;
 
-/// A config file, with the part whose file it is and the keys that tell it.
-pub(super) type TellingFile = (Role, FileId, Vec<String>);
+/// A config file, with its role and the keys that identify the role.
+pub(super) type CandidateFile = (Role, FileId, Vec<String>);
 
-/// The `ConfigMaps` by their names, with the config files in them.
+/// An index of `ConfigMaps` by name, with the config files in them.
 pub(super) struct Files<'a> {
     pub(super) maps: &'a [ConfigMap],
     pub(super) names: ByNamespace,
-    /// The entries by the numbers of their maps and their keys.
+    /// The entry indexes, keyed by `MAP INDEX/KEY`.
     keys: ByNamespace,
-    telling: Vec<Vec<TellingFile>>,
-    /// What the last container mounts, with the files in it: many workloads can mount one large `ConfigMap`.
-    last: RefCell<Seen>,
+    candidates: Vec<Vec<CandidateFile>>,
+    /// The result for the previous container. Many workloads can mount the same large `ConfigMap`.
+    cache: RefCell<CachedMounts>,
 }
 
-/// Namespace and name of a `ConfigMap`, with the keys that a mount shows of it.
-type Shown = (Option<String>, String, Option<Vec<String>>);
+/// The namespace and name of a `ConfigMap`, with the keys that a mount exposes; `None` for all keys.
+type MountedKeys = (Option<String>, String, Option<Vec<String>>);
 
-/// What is shown to a container, with the places of its config files in [`Files::telling`].
-type Seen = (Vec<Shown>, Vec<(usize, usize)>);
+/// The mounts of a container, with the indexes of its config files in [`Files::telling`].
+type CachedMounts = (Vec<MountedKeys>, Vec<(usize, usize)>);
 
 impl<'a> Files<'a> {
-    pub(super) fn of(maps: &'a [ConfigMap]) -> Self {
+    pub(super) fn new(maps: &'a [ConfigMap]) -> Self {
         let (mut names, mut keys) = (ByNamespace::default(), ByNamespace::default());
-        for (number, map) in maps.iter().enumerate() {
-            names.add(map.identity.namespace.as_deref(), &map.identity.name, number);
+        for (index, map) in maps.iter().enumerate() {
+            names.add(map.identity.namespace.as_deref(), &map.identity.name, index);
             for (entry, text) in map.entries.iter().enumerate() {
-                keys.add(None, &format!("{number}/{}", text.key), entry);
+                keys.add(None, &format!("{index}/{}", text.key), entry);
             }
         }
-        let telling = |(map, of): (usize, &ConfigMap)| {
-            let entries = of.entries.iter().enumerate();
+        let candidates = |(map, config_map): (usize, &ConfigMap)| {
+            let entries = config_map.entries.iter().enumerate();
             let file = |(entry, text): (usize, &ConfigText)| {
                 text.telling_keys().map(|(role, keys)| (role, FileId { map, entry }, keys))
             };
             entries.filter_map(file).collect()
         };
-        Self { maps, names, keys, telling: maps.iter().enumerate().map(telling).collect(), last: RefCell::default() }
+        Self {
+            maps,
+            names,
+            keys,
+            candidates: maps.iter().enumerate().map(candidates).collect(),
+            cache: RefCell::default(),
+        }
     }
 
     /// Returns the config files that are mounted in a container.
-    pub(super) fn mounted(&self, container: &Container, workload: &Workload) -> Vec<&TellingFile> {
-        let mut shown: Vec<Shown> = Vec::new();
-        for mount in container.mounts.iter().chain(&container.prepared) {
+    pub(super) fn mounted(&self, container: &Container, workload: &Workload) -> Vec<&CandidateFile> {
+        let mut mounted: Vec<MountedKeys> = Vec::new();
+        for mount in container.mounts.iter().chain(&container.init_mounts) {
             for source in workload.volume(mount).into_iter().flat_map(Volume::config_maps) {
                 let keys = source.shown(mount).map(|keys| keys.into_iter().map(str::to_owned).collect());
-                shown.push((workload.identity.namespace.clone(), source.name.clone(), keys));
+                mounted.push((workload.identity.namespace.clone(), source.name.clone(), keys));
             }
         }
-        let mut last = self.last.borrow_mut();
-        if last.0 != shown {
-            let files = self.telling(&shown);
-            *last = (shown, files);
+        let mut cache = self.cache.borrow_mut();
+        if cache.0 != mounted {
+            let files = self.visible_candidates(&mounted);
+            *cache = (mounted, files);
         }
-        last.1.iter().filter_map(|(map, file)| self.telling.get(*map)?.get(*file)).collect()
+        cache.1.iter().filter_map(|(map, file)| self.candidates.get(*map)?.get(*file)).collect()
     }
 
-    /// Returns the config files among what is shown of `ConfigMaps`, in order, as places in `telling`.
-    fn telling(&self, shown: &[Shown]) -> Vec<(usize, usize)> {
+    /// Returns the config files that these mounts expose, as sorted indexes into `candidates`.
+    fn visible_candidates(&self, mounted: &[MountedKeys]) -> Vec<(usize, usize)> {
         let mut files = BTreeSet::new();
-        for (namespace, name, keys) in shown {
-            if let Some(map) = self.names.of(namespace.as_deref(), [name.clone()]).greatest() {
-                let is_shown = |entry: usize| {
+        for (namespace, name, keys) in mounted {
+            if let Some(map) = self.names.get(namespace.as_deref(), [name.clone()]).greatest() {
+                let is_visible = |entry: usize| {
                     let key = self.maps.get(map).and_then(|map| map.entries.get(entry)).map(|text| &text.key);
                     keys.as_ref().is_none_or(|keys| key.is_some_and(|key| keys.contains(key)))
                 };
-                let telling = self.telling.get(map).into_iter().flatten().enumerate();
-                files.extend(telling.filter(|(_, (_, file, _))| is_shown(file.entry)).map(|(number, _)| (map, number)));
+                let candidates = self.candidates.get(map).into_iter().flatten().enumerate();
+                files.extend(
+                    candidates.filter(|(_, (_, file, _))| is_visible(file.entry)).map(|(index, _)| (map, index)),
+                );
             }
         }
         files.into_iter().collect()
@@ -84,25 +92,25 @@ impl<'a> Files<'a> {
 
     /// Returns the `ConfigMap` of this name that Pods of the workload get.
     pub(super) fn map(&self, workload: &Workload, name: &str) -> Option<&'a ConfigMap> {
-        self.maps.get(self.names.of(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?)
+        self.maps.get(self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?)
     }
 
     pub(super) fn file(&self, workload: &Workload, name: &str, key: &str) -> Option<FileId> {
-        // Of two objects of one name the API server keeps the last.
-        let map = self.names.of(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?;
-        let entry = self.keys.of(None, [format!("{map}/{key}")]).next()?;
+        // Of two objects with the same name, the API server keeps the last.
+        let map = self.names.get(workload.identity.namespace.as_deref(), [name.to_owned()]).greatest()?;
+        let entry = self.keys.get(None, [format!("{map}/{key}")]).next()?;
         Some(FileId { map, entry })
     }
 
-    /// Returns what a program reads that is told to read this.
-    pub(super) fn read(&self, target: &ToldConfig, workload: &Workload) -> Config {
+    /// Resolves a program's config file argument to the files that the Pods of a workload read.
+    pub(super) fn resolve(&self, target: &ConfigArg, workload: &Workload) -> Config {
         let keys = match target {
-            ToldConfig::None => return Config::None,
-            ToldConfig::Shipped => return Config::Files(vec![FileId::SHIPPED]),
-            ToldConfig::Unknown(why) | ToldConfig::Elsewhere(why) | ToldConfig::Missing(why) => {
+            ConfigArg::None => return Config::None,
+            ConfigArg::Shipped => return Config::Files(vec![FileId::SHIPPED]),
+            ConfigArg::Unknown(why) | ConfigArg::Elsewhere(why) | ConfigArg::Missing(why) => {
                 return Config::Unknown((*why).into());
             }
-            ToldConfig::Keys(keys) => keys,
+            ConfigArg::Keys(keys) => keys,
         };
         let is_per_pod = keys.iter().any(|(_, key)| key.contains(POD));
         if is_per_pod && !workload.is_stateful() {
@@ -110,13 +118,13 @@ impl<'a> Files<'a> {
         }
         let pods = if is_per_pod { workload.pods() } else { 1 };
         let file = |ordinal: u32| {
-            let own = |key: &str| key.replace(POD, &workload.pod_name(ordinal));
-            keys.iter().find_map(|(map, key)| self.file(workload, map, &own(key)))
+            let for_pod = |key: &str| key.replace(POD, &workload.pod_name(ordinal));
+            keys.iter().find_map(|(map, key)| self.file(workload, map, &for_pod(key)))
         };
         let missing = || {
-            let is_there = |(name, _): &&(String, String)| self.names.count(name) > 0;
+            let exists = |(name, _): &&(String, String)| self.names.count(name) > 0;
             let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
-            Config::Unknown(match keys.iter().find(is_there) {
+            Config::Unknown(match keys.iter().find(exists) {
                 Some((map, key)) => say!("ConfigMap {} has no `{}`", map, key.replace(POD, &workload.pod_name(0))),
                 None => say!("ConfigMap {} is not in the stream", names.join(", ")),
             })

@@ -1,4 +1,4 @@
-//! Which Pods stand in for one another.
+//! Determines which Pods are replicas of one another.
 
 use crate::diagnostic::{Sentence, say};
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,121 +7,123 @@ use super::config::is_true;
 use super::volume::POD;
 use super::{Config, ELECTING, FileId, Found, Part, Role, Workload};
 
-/// Namespace and name of a group; no name where nothing tells it.
+/// The namespace and name of a broker group. The name is `None` if it is unknown.
 type GroupKey = (Option<String>, Option<String>);
 
-const ONE_BROKER: &str = "its Pods read one file with one `brokerId`, so that none of them stands in for another";
+const SAME_IDENTITY: &str = "its Pods read one file with one `brokerId`, so that none of them stands in for another";
 
-/// Workloads of which each holds a member of one group.
+/// A broker group whose replicas are split across several workloads.
 #[derive(Clone, Debug)]
 pub struct Spread<'a> {
-    /// The workloads, in the order of the stream.
+    /// The workloads, in input order.
     pub workloads: Vec<&'a Workload>,
-    /// False when nothing tells their groups, so that they only may be one.
+    /// False if their `brokerName` is unknown, so that they only may be one group.
     pub is_sure: bool,
 }
 
-/// How the Pods of a broker belong to groups.
+/// How the Pods of a broker workload map to broker groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Membership {
-    /// All of them to one, by its name.
+    /// All Pods are in the group with this name.
     Together(String),
-    /// Each to its own, by its name; without one to a group that is named like the Pod.
+    /// Each Pod has its own group name. `None` means that the name defaults to the Pod name.
     Each(Vec<Option<String>>),
-    /// Nothing tells it; why, as a clause.
+    /// Unknown, with the reason as a clause.
     Unknown(Sentence),
 }
 
 impl Found {
-    /// Returns to which groups the Pods of a broker belong.
+    /// Returns the groups that the Pods of a broker belong to.
     pub fn membership(&self, broker: &Part, workload: &Workload) -> Membership {
-        if self.lists_its_peers(broker, workload) {
+        if self.is_whole_raft_group(broker, workload) {
             return Membership::Together(workload.identity.key());
         }
-        let own = || (0..workload.pods()).map(|_| None).collect();
+        let unnamed = || (0..workload.pods()).map(|_| None).collect();
         let name = |file: &FileId| {
             let name = self.setting(*file, "brokerName").filter(|name| !name.trim().is_empty())?;
             Some(format!("{:?} {name}", self.setting(*file, "brokerClusterName")))
         };
         match &broker.config {
-            Config::None => Membership::Each(own()),
+            Config::None => Membership::Each(unnamed()),
             Config::Files(files) => match files.as_slice() {
-                [file] => name(file).map_or_else(|| Membership::Each(own()), Membership::Together),
+                [file] => name(file).map_or_else(|| Membership::Each(unnamed()), Membership::Together),
                 files => Membership::Each(files.iter().map(name).collect()),
             },
-            Config::Unknown(why) => match self.name_of_unknown(broker) {
+            Config::Unknown(why) => match self.name_without_config(broker) {
                 Some(name) => Membership::Together(name),
                 None => Membership::Unknown(say!("the config file with `brokerName` is not known: {}", why)),
             },
         }
     }
 
-    /// Returns the `brokerName` that a variable tells, or the file that a script completes.
-    fn name_of_unknown(&self, broker: &Part) -> Option<String> {
+    /// Returns the `brokerName` from an environment variable or a config template, for an unknown config file.
+    fn name_without_config(&self, broker: &Part) -> Option<String> {
         let container = broker.container.as_ref()?;
-        let is_plain = |name: &String| !name.is_empty() && !name.contains(['{', '$', '<', '%', '@', POD]);
+        let is_literal = |name: &String| !name.is_empty() && !name.contains(['{', '$', '<', '%', '@', POD]);
         if container.broker_name.is_some() {
-            return container.broker_name.clone().filter(is_plain);
+            return container.broker_name.clone().filter(is_literal);
         }
         let is_written = container.start.line.as_ref().is_some_and(|line| line.text.contains("brokerName"));
         let mut names = broker.templates().iter().filter_map(|file| self.setting(*file, "brokerName"));
         let name = names.next().filter(|_| !is_written && names.next().is_none())?;
-        Some(name).filter(is_plain)
+        Some(name).filter(is_literal)
     }
 
-    /// Returns true for a broker that follows a master, as far as its file or its variables say so.
+    /// Returns true if the config file or environment variables make this Pod a slave.
     pub fn is_replica(&self, broker: &Part, ordinal: u32) -> bool {
         let setting = |key| {
-            let told = broker.told(key).map(str::to_owned);
-            told.or_else(|| self.pod_setting(broker, ordinal, key))
+            let from_env = broker.told(key).map(str::to_owned);
+            from_env
+                .or_else(|| self.pod_setting(broker, ordinal, key))
                 .or_else(|| broker.templates().iter().find_map(|file| self.setting(*file, key)))
         };
         let has_id = || setting("brokerId").is_some_and(|id| id.trim().parse::<u64>().is_ok_and(|id| id > 0));
         setting("brokerRole").map_or_else(has_id, |role| role.trim() == "SLAVE")
     }
 
-    /// Returns the workloads whose Pods stand in for those of this one, itself included: a group of brokers, a set of
-    /// name servers or of controllers.
+    /// Returns the workloads whose Pods are replicas of this one's, including itself: a broker group, or a set of name
+    /// servers or controllers.
     ///
     /// # Errors
     ///
-    /// Why the manifests do not tell it, as a clause.
+    /// Why the manifests do not determine the group, as a clause.
     pub fn group<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, String> {
         self.group_of(workload).map_err(String::from)
     }
 
-    /// As [`Self::group`], with a clause that is known in Chinese.
+    /// As [`Self::group`], with a translatable error.
     pub(crate) fn group_of<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Sentence> {
-        if self.parts_of(workload).any(|part| matches!(part.role, Role::NameServer | Role::Controller)) {
+        if self.parts_of(workload).any(|component| matches!(component.role, Role::NameServer | Role::Controller)) {
             return Ok(vec![workload]);
         }
-        let broker = self.parts_of(workload).find(|part| part.role == Role::Broker).ok_or("it runs no brokers")?;
-        if self.lists_its_peers(broker, workload) {
+        let broker =
+            self.parts_of(workload).find(|component| component.role == Role::Broker).ok_or("it runs no brokers")?;
+        if self.is_whole_raft_group(broker, workload) {
             return Ok(vec![workload]);
         }
         Ok(self.members(workload, self.group_name(broker)?))
     }
 
-    /// Returns one word for the cluster and group that all Pods of a part belong to.
+    /// Returns a key for the cluster and the group that all Pods of a broker belong to.
     pub(super) fn group_name(&self, broker: &Part) -> Result<String, Sentence> {
         match &broker.config {
             Config::None => Err("no config file sets `brokerName`, so that each Pod is a group of its own".into()),
             Config::Unknown(why) => Err(say!("the config file with `brokerName` is not known: {}", why)),
             Config::Files(files) => match self.common_setting(broker, "brokerName") {
-                Some(_) if self.is_one_broker(broker, files) => Err(ONE_BROKER.into()),
+                Some(_) if self.shares_one_identity(broker, files) => Err(SAME_IDENTITY.into()),
                 Some(name) => Ok(format!("{:?} {name}", self.common_setting(broker, "brokerClusterName"))),
                 None => Err("its Pods do not share one `brokerName`, so that they are no group".into()),
             },
         }
     }
 
-    /// Several Pods with one file are the same broker several times, unless they elect who is the master.
-    fn is_one_broker(&self, broker: &Part, files: &[FileId]) -> bool {
+    /// Several Pods that share one config file have the same broker identity, unless they elect their master.
+    fn shares_one_identity(&self, broker: &Part, files: &[FileId]) -> bool {
         let is_elected = ELECTING.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
         files.len() == 1 && self.workload(broker).is_some_and(|workload| workload.count() > 1) && !is_elected
     }
 
-    /// Returns true when name servers take all Pods of a broker for one: nothing gives each a name or an id of its own.
+    /// Returns true if all Pods of a broker register with the same `brokerName` and `brokerId`.
     pub fn is_repeated(&self, broker: &Part, workload: &Workload) -> bool {
         let Config::Files(files) = &broker.config else { return false };
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
@@ -129,21 +131,21 @@ impl Found {
         let line = start.line.as_ref().map_or("", |line| &line.text);
         let is_same_start =
             start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| line.contains(key));
-        // A broker beside its name server may register with that one only.
-        let has_own_name_server = self.parts_of(workload).any(|part| part.role == Role::NameServer);
+        // A broker in the same Pod as a name server may register with only that one.
+        let has_own_name_server = self.parts_of(workload).any(|component| component.role == Role::NameServer);
         let has_name = self.common_setting(broker, "brokerName").is_some_and(|name| !name.trim().is_empty());
-        self.is_one_broker(broker, files) && has_name && is_same_start && !has_own_name_server
+        self.shares_one_identity(broker, files) && has_name && is_same_start && !has_own_name_server
     }
 
-    /// Returns the groups of which several of these workloads hold brokers; workloads with several groups come often.
+    /// Returns the broker groups that span several of the matching workloads. A workload can appear in several groups.
     ///
-    /// Workloads whose groups nothing tells are taken together: they may hold members of one.
-    pub fn spread(&self, is_meant: impl Fn(&Workload) -> bool) -> Vec<Spread<'_>> {
+    /// Workloads with an unknown `brokerName` are combined, because they may belong to one group.
+    pub fn spread(&self, matches: impl Fn(&Workload) -> bool) -> Vec<Spread<'_>> {
         let mut groups: BTreeMap<GroupKey, Vec<&Workload>> = BTreeMap::new();
-        for part in self.parts.iter().filter(|part| self.runs_broker(part)) {
-            let Some(workload) = self.workload(part).filter(|workload| is_meant(workload)) else { continue };
+        for component in self.parts.iter().filter(|component| self.runs_broker(component)) {
+            let Some(workload) = self.workload(component).filter(|workload| matches(workload)) else { continue };
             let namespace = workload.identity.namespace.clone();
-            for name in self.group_names(part, workload) {
+            for name in self.group_names(component, workload) {
                 groups.entry((namespace.clone(), name)).or_default().push(workload);
             }
         }
@@ -155,13 +157,13 @@ impl Found {
         spread.filter(|group| group.workloads.len() > 1).collect()
     }
 
-    /// Returns every `brokerName` of the Pods that a manifest tells; one that is not known is nothing.
+    /// Returns the `brokerName` of each config file, with `None` for an unknown name.
     fn group_names(&self, broker: &Part, workload: &Workload) -> Vec<Option<String>> {
-        if self.lists_its_peers(broker, workload) {
+        if self.is_whole_raft_group(broker, workload) {
             return Vec::new();
         }
         match &broker.config {
-            // Without a name in it, each Pod is called like itself.
+            // Without a `brokerName`, each Pod is a group of its own.
             Config::Files(files) => {
                 files.iter().filter_map(|file| self.setting(*file, "brokerName")).map(Some).collect()
             }
@@ -170,10 +172,10 @@ impl Found {
         }
     }
 
-    /// A Raft group lists its members: as many as there are Pods means that these are they.
+    /// Returns true if `dLegerPeers` has as many entries as the workload has Pods, so that the Pods are the Raft group.
     ///
-    /// That holds for a file too that a script completes at the start of each Pod.
-    fn lists_its_peers(&self, broker: &Part, workload: &Workload) -> bool {
+    /// This also applies to a config template that a startup script completes.
+    fn is_whole_raft_group(&self, broker: &Part, workload: &Workload) -> bool {
         let files = broker.likely_files();
         let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
         let mut counts = files.iter().map(peers);

@@ -1,354 +1,379 @@
-//! The questions to [`Found`] about what stands near a workload, each answered without a look at everything.
+//! Queries on [`Found`] for the objects related to a workload. An index keeps each query sublinear.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::by_namespace::ByNamespace;
 use super::labels::{Labels, POD_NAME, Selector};
 use super::large_group::LargeGroups;
-use super::{Budget, ConfigMap, FileId, Found, Part, Place, Role, Service, Workload, finder};
+use super::workload::index_by_mounted_map;
+use super::{Budget, ConfigMap, FileId, Found, Part, Place, Role, Service, Workload};
 use crate::cluster::Fact;
 use crate::k8s::documents::Identity;
 
-/// What stands where; it is made at the first question.
+/// Lookup tables into [`Found`], built on the first query.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
     /// Workloads by their [`words`].
     workloads: ByNamespace,
-    /// Workloads by the groups of their brokers; of one that stands twice, the first.
+    /// Workloads by their broker group. Of a duplicated workload, only the first is listed.
     groups: ByNamespace,
-    /// Groups of many workloads.
+    /// The broker groups with many workloads.
     large_groups: LargeGroups,
-    /// Services by the rarest label of the Pods behind them.
+    /// Services by the rarest label in their selector.
     services: ByNamespace,
-    /// Those of them that every node serves.
-    outside: ByNamespace,
+    /// The NodePort and `LoadBalancer` Services, with the same keys.
+    external: ByNamespace,
     service_names: ByNamespace,
-    /// Ingresses by the Services to which they lead.
+    /// Ingresses by their backend Services.
     ingresses: ByNamespace,
-    /// Disruption budgets by the rarest label of the Pods that they count.
+    /// `PodDisruptionBudgets` by the rarest label in their selector.
     budgets: ByNamespace,
     budget_names: ByNamespace,
     config_maps: ByNamespace,
     /// Workloads by the `ConfigMaps` that they mount.
     mounting: ByNamespace,
-    /// Parts by the config files that they read.
+    /// Components by the config files that they read.
     readers: ByNamespace,
-    /// Parts by the config files that are mounted in their containers.
-    holders: ByNamespace,
-    /// What the selector of each workload selects.
-    counted: Vec<Numbers>,
+    /// Components by the config files that they mount.
+    mounted_by: ByNamespace,
+    /// What the selector of each workload matches.
+    counted: Vec<Selection>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Numbers {
+struct Selection {
     first: Option<usize>,
     other: Option<usize>,
     pods: u32,
 }
 
-/// The workloads whose Pods a selector counts.
+/// The workloads and Pods that a selector matches.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Counted<'a> {
-    /// The first of them.
+    /// The first matching workload.
     pub first: Option<&'a Workload>,
-    /// The first that knows its own Pods by another selector.
+    /// The first matching workload that has a different selector of its own.
     pub other: Option<&'a Workload>,
-    /// How many Pods there are.
+    /// The number of matching Pods.
     pub pods: u32,
 }
 
-/// By this word everything is found that selects by no label.
+/// The key for selectors without labels. Every workload has it.
 const ANY: &str = "";
 
-fn word(key: &str, value: &str) -> String {
+fn label_key(key: &str, value: &str) -> String {
     format!("{key}={value}")
 }
 
-fn file_word(id: FileId) -> String {
+fn file_key(id: FileId) -> String {
     format!("{}/{}", id.map, id.entry)
 }
 
-/// Returns the words by which a workload and what selects its Pods find each other.
-fn words(workload: &Workload) -> Vec<String> {
-    let mut words: Vec<String> = workload.labels.iter().map(|(key, value)| word(key, value)).collect();
-    words.extend([word(POD_NAME, &workload.identity.name), ANY.to_owned()]);
-    words
+/// Returns the keys under which a workload is indexed, and under which the objects that select it are looked up.
+fn lookup_keys(workload: &Workload) -> Vec<String> {
+    let mut keys: Vec<String> = workload.labels.iter().map(|(key, value)| label_key(key, value)).collect();
+    keys.extend([label_key(POD_NAME, &workload.identity.name), ANY.to_owned()]);
+    keys
 }
 
 impl Index {
-    fn of<'a>(found: &'a Found) -> Self {
-        let mut index = Self { mounting: finder::mounting(found.workloads.iter()), ..Self::default() };
-        for (number, workload) in found.workloads.iter().enumerate() {
-            for word in words(workload) {
-                index.workloads.add(near(&workload.identity), &word, number);
+    fn new<'a>(inventory: &'a Found) -> Self {
+        let mut index = Self { mounting: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
+        for (position, workload) in inventory.workloads.iter().enumerate() {
+            for key in lookup_keys(workload) {
+                index.workloads.add(namespace_of(&workload.identity), &key, position);
             }
         }
-        index.selecting(found);
-        for (number, map) in found.config_maps.iter().enumerate() {
-            index.config_maps.add(near(&map.identity), &map.identity.name, number);
+        index.add_selectors(inventory);
+        for (position, map) in inventory.config_maps.iter().enumerate() {
+            index.config_maps.add(namespace_of(&map.identity), &map.identity.name, position);
         }
         let mut seen = BTreeSet::new();
-        for (number, part) in found.parts.iter().enumerate() {
-            index.part(found, number, part, &mut seen);
+        for (position, component) in inventory.parts.iter().enumerate() {
+            index.add_component(inventory, position, component, &mut seen);
         }
         let mut large_groups = std::mem::take(&mut index.large_groups);
         large_groups.finish(|namespace, selector| {
-            let near = index.workloads.of(namespace.as_deref(), [index.rarest(&selector.labels)]);
-            near.filter(|number| found.workloads.get(*number).is_some_and(|one| selector.matches(&one.labels))).count()
+            let candidates = index.workloads.get(namespace.as_deref(), [index.rarest_key(&selector.labels)]);
+            candidates
+                .filter(|position| {
+                    inventory.workloads.get(*position).is_some_and(|workload| selector.matches(&workload.labels))
+                })
+                .count()
         });
         index.large_groups = large_groups;
-        let mut known = BTreeMap::new();
+        let mut cache = BTreeMap::new();
         let count = |workload: &'a Workload| {
-            let Workload { selector: Some(selector), identity, .. } = workload else { return Numbers::default() };
-            *known.entry((near(identity), selector)).or_insert_with(|| index.count(found, workload, selector))
+            let Workload { selector: Some(selector), identity, .. } = workload else { return Selection::default() };
+            *cache
+                .entry((namespace_of(identity), selector))
+                .or_insert_with(|| index.count(inventory, workload, selector))
         };
-        index.counted = found.workloads.iter().map(count).collect();
+        index.counted = inventory.workloads.iter().map(count).collect();
         index
     }
 
-    /// Adds what selects Pods.
-    fn selecting(&mut self, found: &Found) {
-        for (number, service) in found.services.iter().enumerate() {
-            let namespace = near(&service.identity);
-            self.service_names.add(namespace, &service.identity.name, number);
-            let word = self.behind(service);
-            self.services.add(namespace, &word, number);
+    /// Indexes the Services, Ingresses and `PodDisruptionBudgets`.
+    fn add_selectors(&mut self, inventory: &Found) {
+        for (position, service) in inventory.services.iter().enumerate() {
+            let namespace = namespace_of(&service.identity);
+            self.service_names.add(namespace, &service.identity.name, position);
+            let key = self.service_key(service);
+            self.services.add(namespace, &key, position);
             if service.is_outside() {
-                self.outside.add(namespace, &word, number);
+                self.external.add(namespace, &key, position);
             }
         }
-        for (number, ingress) in found.ingresses.iter().enumerate() {
+        for (position, ingress) in inventory.ingresses.iter().enumerate() {
             for service in &ingress.services {
-                self.ingresses.add(near(&ingress.identity), service, number);
+                self.ingresses.add(namespace_of(&ingress.identity), service, position);
             }
         }
-        for (number, budget) in found.budgets.iter().enumerate() {
-            let namespace = near(&budget.identity);
-            self.budget_names.add(namespace, &budget.identity.name, number);
+        for (position, budget) in inventory.budgets.iter().enumerate() {
+            let namespace = namespace_of(&budget.identity);
+            self.budget_names.add(namespace, &budget.identity.name, position);
             if let Some(selector) = &budget.selector {
-                let word = self.rarest(&selector.labels);
-                self.budgets.add(namespace, &word, number);
+                let key = self.rarest_key(&selector.labels);
+                self.budgets.add(namespace, &key, position);
             }
         }
     }
 
-    fn part(&mut self, found: &Found, number: usize, part: &Part, seen: &mut BTreeSet<String>) {
-        for file in part.files() {
-            self.readers.add(None, &file_word(*file), number);
+    fn add_component(&mut self, inventory: &Found, position: usize, component: &Part, seen: &mut BTreeSet<String>) {
+        for file in component.files() {
+            self.readers.add(None, &file_key(*file), position);
         }
-        // Many parts can mount the same files, and the first of them counts.
-        let before = number.checked_sub(1).and_then(|before| found.parts.get(before));
-        let is_known = before.is_some_and(|before| before.mounted == part.mounted);
-        if !is_known {
-            for file in &part.mounted {
-                self.holders.add(None, &file_word(*file), number);
+        // Many components can mount the same files, and only the first is ever looked up.
+        let before = position.checked_sub(1).and_then(|before| inventory.parts.get(before));
+        let is_same_as_previous = before.is_some_and(|before| before.mounted == component.mounted);
+        if !is_same_as_previous {
+            for file in &component.mounted {
+                self.mounted_by.add(None, &file_key(*file), position);
             }
         }
-        let workload = found.workload(part).filter(|_| part.role == Role::Broker);
-        if let Some((workload, group)) = workload.zip(found.group_name(part).ok())
+        let workload = inventory.workload(component).filter(|_| component.role == Role::Broker);
+        if let Some((workload, group)) = workload.zip(inventory.group_name(component).ok())
             && seen.insert(format!("{} {group}", workload.identity.key()))
         {
-            self.groups.add(near(&workload.identity), &group, part.workload);
+            self.groups.add(namespace_of(&workload.identity), &group, component.workload);
             self.large_groups.add(workload, &group);
         }
     }
 
-    /// Counts the Pods that the selector of a workload selects.
-    fn count(&self, found: &Found, workload: &Workload, selector: &Selector) -> Numbers {
-        let mut numbers = Numbers::default();
-        for (number, other) in self.selected(found, workload, selector) {
-            numbers.first = numbers.first.or(Some(number));
-            numbers.other = numbers.other.or_else(|| (other.selector.as_ref() != Some(selector)).then_some(number));
-            numbers.pods = numbers.pods.saturating_add(other.count());
+    /// Counts the Pods that the selector of a workload matches.
+    fn count(&self, inventory: &Found, workload: &Workload, selector: &Selector) -> Selection {
+        let mut selection = Selection::default();
+        for (position, other) in self.selected(inventory, workload, selector) {
+            selection.first = selection.first.or(Some(position));
+            selection.other =
+                selection.other.or_else(|| (other.selector.as_ref() != Some(selector)).then_some(position));
+            selection.pods = selection.pods.saturating_add(other.count());
         }
-        numbers
+        selection
     }
 
-    /// Returns the word by which the Pods behind a Service are found.
-    fn behind(&self, service: &Service) -> String {
-        // The label with the name of a Pod stands in no manifest.
+    /// Returns the key for the workloads that a Service may select.
+    fn service_key(&self, service: &Service) -> String {
+        // The StatefulSet controller adds the Pod name label, so no Pod template has it.
         match service.selector.get(POD_NAME).and_then(|pod| pod.rsplit_once('-')) {
-            Some((workload, _)) => word(POD_NAME, workload),
-            None => self.rarest(&service.selector),
+            Some((workload, _)) => label_key(POD_NAME, workload),
+            None => self.rarest_key(&service.selector),
         }
     }
 
-    /// Returns the word of the label that the fewest workloads have.
-    fn rarest(&self, labels: &Labels) -> String {
-        let words = labels.iter().map(|(key, value)| word(key, value));
-        words.min_by_key(|word| self.workloads.count(word)).unwrap_or_default()
+    /// Returns the key of the label that the fewest workloads have.
+    fn rarest_key(&self, labels: &Labels) -> String {
+        let keys = labels.iter().map(|(key, value)| label_key(key, value));
+        keys.min_by_key(|key| self.workloads.count(key)).unwrap_or_default()
     }
 
-    /// Returns the workloads near another one whose Pods a selector matches, with their numbers; each once.
+    /// Returns the distinct workloads in the namespace of `workload` that a selector matches, with their indexes.
     fn selected<'a>(
         &'a self,
-        found: &'a Found,
+        inventory: &'a Found,
         workload: &Workload,
         selector: &'a Selector,
     ) -> impl Iterator<Item = (usize, &'a Workload)> {
         let mut seen: BTreeSet<String> = BTreeSet::new();
-        let candidates = self.workloads.of(near(&workload.identity), [self.rarest(&selector.labels)]);
-        let candidates = candidates.filter_map(|number| Some((number, found.workloads.get(number)?)));
+        let candidates = self.workloads.get(namespace_of(&workload.identity), [self.rarest_key(&selector.labels)]);
+        let candidates = candidates.filter_map(|position| Some((position, inventory.workloads.get(position)?)));
         let selected = candidates.filter(|(_, other)| selector.matches(&other.labels));
         selected.filter(move |(_, other)| seen.insert(other.identity.key()))
     }
 }
 
-fn near(identity: &Identity) -> Option<&str> {
+fn namespace_of(identity: &Identity) -> Option<&str> {
     identity.namespace.as_deref()
 }
 
-/// Returns the thing at a place; things stand in the order of their places.
-fn at<'a, T>(all: &'a [T], place: &Place, of: impl Fn(&T) -> &Place) -> Option<(usize, &'a T)> {
-    let number = all.partition_point(|thing| of(thing) < place);
-    all.get(number).filter(|thing| of(thing) == place).map(|thing| (number, thing))
+/// Finds the item at a position by binary search. The items are in input order.
+fn find_at<'a, T>(all: &'a [T], place: &Place, place_of: impl Fn(&T) -> &Place) -> Option<(usize, &'a T)> {
+    let position = all.partition_point(|item| place_of(item) < place);
+    all.get(position).filter(|item| place_of(item) == place).map(|item| (position, item))
 }
 
 impl Found {
     fn index(&self) -> &Index {
-        self.index.get_or_init(|| Index::of(self))
+        self.index.get_or_init(|| Index::new(self))
     }
 
-    /// Returns true when something in a document is of RocketMQ, or can belong to it.
+    /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that one uses, or a Service that may select
+    /// one.
     pub fn is_in(&self, document: usize) -> bool {
-        fn has<T>(all: &[T], document: usize, of: impl Fn(&T) -> &Place) -> bool {
-            let number = all.partition_point(|thing| of(thing).document < document);
-            all.get(number).is_some_and(|thing| of(thing).document == document)
+        fn has<T>(all: &[T], document: usize, place_of: impl Fn(&T) -> &Place) -> bool {
+            let position = all.partition_point(|item| place_of(item).document < document);
+            all.get(position).is_some_and(|item| place_of(item).document == document)
         }
         has(&self.workloads, document, |workload| &workload.place)
             || has(&self.config_maps, document, |map| &map.place)
             || !self.workloads.is_empty() && has(&self.services, document, |service| &service.place)
     }
 
-    /// Returns the parts whose Pods the object at this place makes.
+    /// Returns the components of the workload at this position.
     pub fn parts_at<'a>(&'a self, place: &Place) -> impl Iterator<Item = &'a Part> + use<'a> {
-        let number = at(&self.workloads, place, |workload| &workload.place).map(|(number, _)| number);
-        let start = self.parts.partition_point(|part| Some(part.workload) < number);
+        let position = find_at(&self.workloads, place, |workload| &workload.place).map(|(position, _)| position);
+        let start = self.parts.partition_point(|component| Some(component.workload) < position);
         let parts = self.parts.get(start..).unwrap_or_default().iter();
-        parts.take_while(move |part| Some(part.workload) == number)
+        parts.take_while(move |component| Some(component.workload) == position)
     }
 
-    /// Returns the parts whose Pods a workload makes.
+    /// Returns the components of a workload.
     pub fn parts_of<'a>(&'a self, workload: &Workload) -> impl Iterator<Item = &'a Part> + use<'a> {
         self.parts_at(&workload.place)
     }
 
-    /// Returns the workloads near another one whose Pods a selector matches; of one that stands twice, the first.
-    pub fn workloads_of<'a>(&'a self, near: &Workload, selector: &'a Selector) -> impl Iterator<Item = &'a Workload> {
-        self.index().selected(self, near, selector).map(|(_, workload)| workload)
+    /// Returns the workloads in the namespace of `workload` that a selector matches.
+    /// Of duplicates, the first is returned.
+    pub fn workloads_of<'a>(
+        &'a self,
+        workload: &Workload,
+        selector: &'a Selector,
+    ) -> impl Iterator<Item = &'a Workload> {
+        self.index().selected(self, workload, selector).map(|(_, workload)| workload)
     }
 
-    /// Returns what the selector by which a workload knows its Pods counts.
+    /// Returns what the `spec.selector` of a workload matches.
     pub fn counted(&self, workload: &Workload) -> Counted<'_> {
-        let own = at(&self.workloads, &workload.place, |workload| &workload.place);
-        let numbers = own.and_then(|(number, _)| self.index().counted.get(number));
-        let Numbers { first, other, pods } = numbers.copied().unwrap_or_default();
-        let get = |number: Option<usize>| self.workloads.get(number?);
+        let entry = find_at(&self.workloads, &workload.place, |workload| &workload.place);
+        let selection = entry.and_then(|(position, _)| self.index().counted.get(position));
+        let Selection { first, other, pods } = selection.copied().unwrap_or_default();
+        let get = |position: Option<usize>| self.workloads.get(position?);
         Counted { first: get(first), other: get(other), pods }
     }
 
-    /// Returns the workloads with brokers of one group near another one; of one that stands twice, the first.
+    /// Returns the workloads of a broker group in the namespace of `workload`. Of duplicates, the first is returned.
     pub(super) fn members(&self, workload: &Workload, group: String) -> Vec<&Workload> {
-        let members = self.index().groups.of(near(&workload.identity), [group]);
-        members.filter_map(|number| self.workloads.get(number)).collect()
+        let members = self.index().groups.get(namespace_of(&workload.identity), [group]);
+        members.filter_map(|position| self.workloads.get(position)).collect()
     }
 
     pub(super) fn large_groups(&self) -> &LargeGroups {
         &self.index().large_groups
     }
 
-    /// Returns the `ConfigMap` of this name that Pods of the workload mount: of two the last, as for the API server.
+    /// Returns the `ConfigMap` of this name in the workload's namespace.
+    /// Of duplicates the last wins, as in the API server.
     pub fn config_map(&self, workload: &Workload, name: &str) -> Option<&ConfigMap> {
-        let maps = self.index().config_maps.of(near(&workload.identity), [name.to_owned()]);
+        let maps = self.index().config_maps.get(namespace_of(&workload.identity), [name.to_owned()]);
         self.config_maps.get(maps.greatest()?)
     }
 
-    /// Returns the `ConfigMap` at this place, with its number.
+    /// Returns the `ConfigMap` at this position, with its index.
     pub fn config_map_at(&self, place: &Place) -> Option<(usize, &ConfigMap)> {
-        at(&self.config_maps, place, |map| &map.place)
+        find_at(&self.config_maps, place, |map| &map.place)
     }
 
     /// Returns the workloads whose Pods mount a `ConfigMap`.
     pub fn mounting(&self, map: &Identity) -> impl Iterator<Item = &Workload> {
-        self.index().mounting.of(near(map), [map.name.clone()]).filter_map(|number| self.workloads.get(number))
+        self.index()
+            .mounting
+            .get(namespace_of(map), [map.name.clone()])
+            .filter_map(|position| self.workloads.get(position))
     }
 
-    /// Returns the parts that read a config file, each once.
+    /// Returns the distinct components that read a config file.
     pub fn readers(&self, id: FileId) -> impl Iterator<Item = &Part> {
-        self.index().readers.of(None, [file_word(id)]).filter_map(|number| self.parts.get(number))
+        self.index().readers.get(None, [file_key(id)]).filter_map(|position| self.parts.get(position))
     }
 
-    /// Returns the first part in whose container a config file of its kind is mounted.
+    /// Returns the first component that mounts a config file for its own role.
     pub fn holder(&self, id: FileId) -> Option<&Part> {
-        self.parts.get(self.index().holders.of(None, [file_word(id)]).next()?)
+        self.parts.get(self.index().mounted_by.get(None, [file_key(id)]).next()?)
     }
 
-    /// Returns the Service at this place.
+    /// Returns the Service at this position.
     pub fn service_at(&self, place: &Place) -> Option<&Service> {
-        at(&self.services, place, |service| &service.place).map(|(_, service)| service)
+        find_at(&self.services, place, |service| &service.place).map(|(_, service)| service)
     }
 
-    /// Returns the Services behind which Pods of the workload stand.
+    /// Returns the Services that select Pods of the workload.
     pub fn services_of<'a>(&'a self, workload: &'a Workload) -> impl Iterator<Item = &'a Service> {
-        self.selecting(&self.index().services, workload, words(workload))
+        self.selecting(&self.index().services, workload, lookup_keys(workload))
     }
 
     fn selecting<'a>(
         &'a self,
         services: &'a ByNamespace,
         workload: &'a Workload,
-        words: Vec<String>,
+        keys: Vec<String>,
     ) -> impl Iterator<Item = &'a Service> {
-        let services = services.of(near(&workload.identity), words).filter_map(|number| self.services.get(number));
+        let services =
+            services.get(namespace_of(&workload.identity), keys).filter_map(|position| self.services.get(position));
         services.filter(|service| service.selects(workload))
     }
 
-    /// Returns a Service that every node serves, with this Pod behind it: one for this Pod alone, if there is one.
+    /// Returns a NodePort or `LoadBalancer` Service for the workload, preferring one that selects only this Pod.
     pub fn outside_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
-        let outside = |words| self.selecting(&self.index().outside, workload, words);
-        let mut own = outside(vec![word(POD_NAME, &workload.identity.name)]);
-        own.find(|service| service.ordinal(workload) == Some(ordinal)).or_else(|| outside(words(workload)).next())
+        let external = |keys| self.selecting(&self.index().external, workload, keys);
+        let mut per_pod = external(vec![label_key(POD_NAME, &workload.identity.name)]);
+        per_pod
+            .find(|service| service.ordinal(workload) == Some(ordinal))
+            .or_else(|| external(lookup_keys(workload)).next())
     }
 
-    /// Returns where an Ingress leads to Pods of the workload.
+    /// Returns the backend reference of an Ingress that routes to Pods of the workload.
     pub fn ingress_to(&self, workload: &Workload) -> Option<&Fact<String>> {
         self.services_of(workload).find_map(|service| {
             let name = &service.identity.name;
-            let mut ingresses = self.index().ingresses.of(near(&workload.identity), [name.clone()]);
-            ingresses.find_map(|number| self.ingresses.get(number)?.services.iter().find(|found| found.value == *name))
+            let mut ingresses = self.index().ingresses.get(namespace_of(&workload.identity), [name.clone()]);
+            ingresses.find_map(|position| {
+                self.ingresses.get(position)?.services.iter().find(|backend| backend.value == *name)
+            })
         })
     }
 
-    /// Returns the Service of this name behind which Pods of the workload stand.
+    /// Returns the Service of this name, if it selects Pods of the workload.
     pub fn service_of(&self, workload: &Workload, name: &str) -> Option<&Service> {
-        let named = self.index().service_names.of(near(&workload.identity), [name.to_owned()]);
-        named.filter_map(|number| self.services.get(number)).find(|service| service.selects(workload))
+        let named = self.index().service_names.get(namespace_of(&workload.identity), [name.to_owned()]);
+        named.filter_map(|position| self.services.get(position)).find(|service| service.selects(workload))
     }
 
     /// Returns true when a headless Service has this name.
     pub fn has_headless(&self, name: &str) -> bool {
-        let mut named = self.index().service_names.of(None, [name.to_owned()]);
-        named.any(|number| self.services.get(number).is_some_and(|service| service.is_headless))
+        let mut named = self.index().service_names.get(None, [name.to_owned()]);
+        named.any(|position| self.services.get(position).is_some_and(|service| service.is_headless))
     }
 
-    /// Returns the first broker behind a Service.
+    /// Returns the first broker that a Service selects.
     pub fn broker_behind(&self, service: &Service) -> Option<&Part> {
         let index = self.index();
-        let workloads = index.workloads.of(near(&service.identity), [index.behind(service)]);
-        let workloads = workloads.filter_map(|number| self.workloads.get(number));
-        let mut parts = workloads.filter(|workload| service.selects(workload)).flat_map(|one| self.parts_of(one));
-        parts.find(|part| part.role == Role::Broker)
+        let workloads = index.workloads.get(namespace_of(&service.identity), [index.service_key(service)]);
+        let workloads = workloads.filter_map(|position| self.workloads.get(position));
+        let mut parts =
+            workloads.filter(|workload| service.selects(workload)).flat_map(|workload| self.parts_of(workload));
+        parts.find(|component| component.role == Role::Broker)
     }
 
-    /// Returns true when a disruption budget counts Pods of the workload.
+    /// Returns true if a PodDisruptionBudget selects Pods of the workload.
     pub fn has_budget(&self, workload: &Workload) -> bool {
-        let mut budgets = self.index().budgets.of(near(&workload.identity), words(workload));
-        budgets.any(|number| self.budgets.get(number).is_some_and(|budget| budget.selects(workload)))
+        let mut budgets = self.index().budgets.get(namespace_of(&workload.identity), lookup_keys(workload));
+        budgets.any(|position| self.budgets.get(position).is_some_and(|budget| budget.selects(workload)))
     }
 
-    /// Returns the disruption budget that has the name of the workload.
+    /// Returns the PodDisruptionBudget that has the same name as the workload.
     pub fn namesake(&self, workload: &Workload) -> Option<&Budget> {
-        let mut named = self.index().budget_names.of(near(&workload.identity), [workload.identity.name.clone()]);
+        let mut named =
+            self.index().budget_names.get(namespace_of(&workload.identity), [workload.identity.name.clone()]);
         self.budgets.get(named.next()?)
     }
 }

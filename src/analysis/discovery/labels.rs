@@ -1,4 +1,4 @@
-//! Labels and what selects by them.
+//! Labels and label selectors.
 
 use std::collections::BTreeMap;
 
@@ -7,19 +7,19 @@ use crate::yaml::{Mapping, Node};
 /// Labels of an object or a Pod, by name.
 pub type Labels = BTreeMap<String, String>;
 
-/// The label by which a Service picks one Pod of a StatefulSet.
+/// The label by which a Service selects one Pod of a StatefulSet.
 pub const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 
-/// A label selector of a workload, a disruption budget or an affinity term.
+/// A label selector of a workload, a PodDisruptionBudget or an affinity term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Selector {
-    /// The labels that must be there with these values.
+    /// The `matchLabels`.
     pub labels: Labels,
-    /// What else must hold.
+    /// The `matchExpressions`.
     pub expressions: Vec<Expression>,
 }
 
-/// One line of `matchExpressions`.
+/// One entry of `matchExpressions`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Expression {
     /// The label.
@@ -31,37 +31,35 @@ pub struct Expression {
 }
 
 impl Selector {
-    /// Reads a selector with `matchLabels` and `matchExpressions`; nothing for null, which selects nothing.
+    /// Reads a selector with `matchLabels` and `matchExpressions`. Returns `None` for null, which selects nothing.
     pub fn of(node: &Node) -> Option<Self> {
         node.as_mapping()?;
         let expressions = node.items("matchExpressions");
-        let expressions = expressions.iter().filter_map(Expression::of).collect();
+        let expressions = expressions.iter().filter_map(Expression::from_node).collect();
         Some(Self { labels: labels(node.get("matchLabels")), expressions })
     }
 
-    /// Returns true when it selects whatever carries these labels; an empty selector selects everything.
+    /// Returns true if it matches these labels. An empty selector matches everything.
     pub fn matches(&self, labels: &Labels) -> bool {
-        includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.holds(labels))
+        includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.matches(labels))
     }
-}
 
-impl Selector {
-    /// Returns true when it selects whatever another one with labels only selects.
+    /// Returns true if it matches everything that the `matchLabels` of `other` match.
     pub fn covers(&self, other: &Self) -> bool {
         self.expressions.is_empty() && includes(&other.labels, &self.labels)
     }
 }
 
 impl Expression {
-    fn of(node: &Node) -> Option<Self> {
+    fn from_node(node: &Node) -> Option<Self> {
         let text = |key: &str| node.get(key).and_then(Node::as_str).map(str::to_owned);
         let values = node.items("values");
         let values = values.iter().filter_map(Node::as_str).map(str::to_owned).collect();
         Some(Self { key: text("key")?, operator: text("operator")?, values })
     }
 
-    /// An operator that is none holds for nothing.
-    fn holds(&self, labels: &Labels) -> bool {
+    /// An unknown operator never matches.
+    fn matches(&self, labels: &Labels) -> bool {
         let value = labels.get(&self.key);
         let is_in = value.is_some_and(|value| self.values.contains(value));
         match self.operator.as_str() {
@@ -74,7 +72,7 @@ impl Expression {
     }
 }
 
-/// Returns the texts of a mapping.
+/// Returns the string entries of a mapping.
 pub(super) fn labels(node: Option<&Node>) -> Labels {
     let entries = node.and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let mut labels = Labels::new();
@@ -82,15 +80,15 @@ pub(super) fn labels(node: Option<&Node>) -> Labels {
     labels
 }
 
-/// Returns true for an object that `rmq` has rendered: it is as its values want it, even where that looks like a mistake.
+/// Returns true for an object that `rmq` rendered. It follows its values, even where that looks like a mistake.
 pub(crate) fn is_rendered(object: &Node) -> bool {
     let labels = object.get("metadata").and_then(|metadata| metadata.get("labels"));
     labels.and_then(|labels| labels.get("app.kubernetes.io/managed-by")?.as_str()) == Some("rmq")
 }
 
-/// Returns true when all of these labels are there.
-pub fn includes(labels: &Labels, wanted: &Labels) -> bool {
-    wanted.iter().all(|(key, value)| labels.get(key) == Some(value))
+/// Returns true if `labels` contains all of `required`.
+pub fn includes(labels: &Labels, required: &Labels) -> bool {
+    required.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 
 #[cfg(test)]

@@ -1,25 +1,25 @@
-//! Groups of so many workloads that a list of them in each would be longer than the stream.
+//! Broker groups with so many workloads that listing all members for each one would take quadratic space.
 
 use std::collections::BTreeMap;
 
 use super::labels::{Labels, Selector};
 use super::{Found, Workload};
 
-/// So many workloads of a group are looked at one by one, for each of them.
-const MOST: usize = 20;
+/// Up to this many workloads in a group are compared individually.
+const MAX_SMALL_GROUP: usize = 20;
 
-/// The workloads with members of one group, when there are many.
+/// A summary of a broker group that spans many workloads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LargeGroup {
-    /// How many workloads there are.
+    /// The number of workloads.
     pub workloads: usize,
-    /// How many Pods they have.
+    /// The total number of Pods.
     pub pods: u32,
-    /// What selects their Pods and no others, where one selector does.
+    /// A selector that matches exactly these Pods, if there is one.
     pub selector: Option<Selector>,
 }
 
-/// The groups of a stream, by namespace and name.
+/// The groups by namespace and name, each with the labels that all its Pods share.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LargeGroups(BTreeMap<(Option<String>, String), (LargeGroup, Labels)>);
 
@@ -34,9 +34,10 @@ impl LargeGroups {
         common.retain(|name, value| workload.labels.get(name) == Some(value));
     }
 
-    /// Forgets the small groups, and finds a selector for each of the others; `count` counts the workloads that one selects.
+    /// Drops the small groups and finds a selector for each other one.
+    /// `count` counts the workloads that a selector matches.
     pub(super) fn finish(&mut self, count: impl Fn(&Option<String>, &Selector) -> usize) {
-        self.0.retain(|_, (large_group, _)| large_group.workloads > MOST);
+        self.0.retain(|_, (large_group, _)| large_group.workloads > MAX_SMALL_GROUP);
         for ((namespace, _), (large_group, common)) in &mut self.0 {
             let selector = Selector { labels: std::mem::take(common), expressions: Vec::new() };
             let is_exact = !selector.labels.is_empty() && count(namespace, &selector) == large_group.workloads;
@@ -50,9 +51,9 @@ impl LargeGroups {
 }
 
 impl Found {
-    /// Returns the group of a workload with brokers when it has many workloads; nothing for any other.
+    /// Returns the group of a broker workload if the group is large; `None` otherwise.
     pub fn large_group(&self, workload: &Workload) -> Option<&LargeGroup> {
-        let broker = self.parts_of(workload).find(|part| self.runs_broker(part))?;
+        let broker = self.parts_of(workload).find(|component| self.runs_broker(component))?;
         self.large_groups().get(workload, self.group_name(broker).ok()?)
     }
 }

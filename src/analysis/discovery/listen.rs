@@ -1,4 +1,4 @@
-//! The ports on which a part listens.
+//! The ports that a component listens on.
 
 use super::config::{self, Config, FileId};
 use super::start::Program;
@@ -11,35 +11,35 @@ use crate::rocketmq::{Version, ports};
 pub type Listens = Vec<(Listener, u16)>;
 
 impl Found {
-    /// Returns every port on which the Pod with this ordinal listens; nothing when its config is not known.
+    /// Returns every port that the Pod with this ordinal listens on; `None` if its config is unknown.
     ///
-    /// Where one Pod says nothing of its own, the ordinal does not matter.
-    pub fn listens(&self, part: &Part, ordinal: u32) -> Option<Listens> {
-        let version = part.image().and_then(super::Image::version);
-        let get = |key: &str| self.pod_setting(part, ordinal, key);
-        let is_told = match &part.config {
+    /// The ordinal matters only if each Pod has its own config file.
+    pub fn listens(&self, component: &Part, ordinal: u32) -> Option<Listens> {
+        let version = component.image().and_then(super::Image::version);
+        let get = |key: &str| self.pod_setting(component, ordinal, key);
+        let is_known = match &component.config {
             Config::None => true,
-            Config::Files(_) => {
-                own_file(part, ordinal).and_then(|id| self.file(id)).is_some_and(|file| file.json_error().is_none())
-            }
+            Config::Files(_) => pod_file(component, ordinal)
+                .and_then(|id| self.file(id))
+                .is_some_and(|file| file.json_error().is_none()),
             Config::Unknown(_) => false,
         };
-        if !is_told || part.program().is_some_and(Program::is_broker_with_proxy) {
+        if !is_known || component.program().is_some_and(Program::is_broker_with_proxy) {
             return None;
         }
-        match part.role {
+        match component.role {
             // An embedded controller listens on a port of its own.
             Role::NameServer if is_true(get("enableControllerInNamesrv")) => None,
-            Role::NameServer => Some(vec![(Listener::Main, number(get("listenPort"), ports::NAME_SERVER)?)]),
-            Role::Broker => broker(version, &get),
-            Role::Proxy => proxy(&get),
+            Role::NameServer => Some(vec![(Listener::Main, parse_port(get("listenPort"), ports::NAME_SERVER)?)]),
+            Role::Broker => broker_ports(version, &get),
+            Role::Proxy => proxy_ports(&get),
             Role::Controller | Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => None,
         }
     }
 
-    /// Returns what the config of one Pod says of a key.
-    pub fn pod_setting(&self, part: &Part, ordinal: u32, key: &str) -> Option<String> {
-        self.setting(own_file(part, ordinal)?, key)
+    /// Returns the value of a key in the config file of one Pod.
+    pub fn pod_setting(&self, component: &Part, ordinal: u32, key: &str) -> Option<String> {
+        self.setting(pod_file(component, ordinal)?, key)
     }
 }
 
@@ -54,15 +54,15 @@ impl Part {
 }
 
 /// Returns the config file of one Pod.
-pub(super) fn own_file(part: &Part, ordinal: u32) -> Option<FileId> {
-    match part.files() {
+pub(super) fn pod_file(component: &Part, ordinal: u32) -> Option<FileId> {
+    match component.files() {
         [shared] => Some(*shared),
         files => files.get(usize::try_from(ordinal).ok()?).copied(),
     }
 }
 
-/// A value that is no port leaves the default, as it does for the program.
-fn number(value: Option<String>, default: u16) -> Option<u16> {
+/// Parses a port. A value that is not a number falls back to the default, as in RocketMQ.
+fn parse_port(value: Option<String>, default: u16) -> Option<u16> {
     match value {
         None => Some(default),
         Some(text) => match text.parse::<i64>() {
@@ -76,35 +76,35 @@ fn is_true(value: Option<String>) -> bool {
     value.is_some_and(|text| config::is_true(&text))
 }
 
-fn broker(version: Option<Version>, get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {
-    let main = number(get("listenPort"), ports::BROKER)?;
+fn broker_ports(version: Option<Version>, get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {
+    let main = parse_port(get("listenPort"), ports::BROKER)?;
     let mut listens = vec![(Listener::Main, main)];
     listens.extend(ports::vip(main).map(|port| (Listener::Vip, port)));
     if is_true(get("enableDLegerCommitLog")) {
-        listens.push((Listener::Raft, raft(&get("dLegerPeers")?, &get("dLegerSelfId")?)?));
+        listens.push((Listener::Raft, raft_port(&get("dLegerPeers")?, &get("dLegerSelfId")?)?));
     } else {
-        let own = get("haListenPort").filter(|_| version.is_none_or(Version::reads_ha_listen_port));
-        listens.push((Listener::Replication, number(own, ports::replication(main)?)?));
+        let configured = get("haListenPort").filter(|_| version.is_none_or(Version::reads_ha_listen_port));
+        listens.push((Listener::Replication, parse_port(configured, ports::replication(main)?)?));
     }
     let has_metrics = version.is_none_or(|version| version >= Version::new(5, 1, 0));
     if has_metrics && get("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
-        listens.push((Listener::Metrics, number(get("metricsPromExporterPort"), ports::METRICS)?));
+        listens.push((Listener::Metrics, parse_port(get("metricsPromExporterPort"), ports::METRICS)?));
     }
     Some(listens)
 }
 
-/// Returns the port of one member in `n0-host:port;n1-host:port`.
-fn raft(peers: &str, own: &str) -> Option<u16> {
-    let peer = peers.split(';').find(|peer| peer.split('-').next() == Some(own.trim()))?;
+/// Returns the port of one peer in `n0-host:port;n1-host:port`.
+fn raft_port(peers: &str, self_id: &str) -> Option<u16> {
+    let peer = peers.split(';').find(|peer| peer.split('-').next() == Some(self_id.trim()))?;
     peer.trim().rsplit_once(':')?.1.parse().ok()
 }
 
-fn proxy(get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {
-    let grpc = number(get("grpcServerPort"), ports::PROXY_GRPC)?;
-    let remoting = number(get("remotingListenPort"), ports::PROXY_REMOTING)?;
+fn proxy_ports(get: &dyn Fn(&str) -> Option<String>) -> Option<Listens> {
+    let grpc = parse_port(get("grpcServerPort"), ports::PROXY_GRPC)?;
+    let remoting = parse_port(get("remotingListenPort"), ports::PROXY_REMOTING)?;
     let mut listens = vec![(Listener::Grpc, grpc), (Listener::Main, remoting)];
     if get("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
-        listens.push((Listener::Metrics, number(get("metricsPromExporterPort"), ports::METRICS)?));
+        listens.push((Listener::Metrics, parse_port(get("metricsPromExporterPort"), ports::METRICS)?));
     }
     Some(listens)
 }

@@ -5,7 +5,7 @@ use crate::analysis::survival::NodeStatus;
 use crate::k8s::documents::Object;
 use crate::yaml::{FieldPath, Node, Value};
 
-/// The Pods and Nodes of a stream.
+/// The Pods and Nodes in the input.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Live {
     pub(super) pods: Vec<LivePod>,
@@ -19,14 +19,14 @@ pub(super) struct LivePod {
     /// The kind and the name of its controller.
     pub(super) owner: Option<(String, String)>,
     pub(super) node: Option<String>,
-    /// Nothing if it has no status.
+    /// `None` if the Pod has no status.
     pub(super) is_ready: Option<bool>,
 }
 
 const DOMAINS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
 impl Live {
-    pub(super) fn look(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
+    pub(super) fn add(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
         let at = |path: [&str; 2]| object.at(&FieldPath::from(path));
         if identity.is_kind("", "Pod") {
             let is_terminating = at(["metadata", "deletionTimestamp"]).is_some_and(|time| !time.is_blank());

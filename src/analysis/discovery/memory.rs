@@ -1,15 +1,15 @@
-//! The memory of a container, and what Java takes of it.
+//! The memory resources of a container, and its JVM heap.
 
 use std::collections::BTreeMap;
 
-use super::container::fact;
+use super::fact::fact;
 use crate::cluster::{Fact, Jvm, Memory, Resources};
 use crate::k8s::Quantity;
 use crate::yaml::{FieldPath, Mapping, Node, Value};
 
 impl Memory {
-    /// Reads what a container asks for and may have.
-    pub(super) fn of(node: &Node, path: &FieldPath) -> Self {
+    /// Reads the resource requests and limits of a container.
+    pub(super) fn from_resources(node: &Node, path: &FieldPath) -> Self {
         let amounts = |name: &str| {
             let path = path.clone().key("resources").key(name);
             amounts(node.get("resources").and_then(|resources| resources.get(name)), &path)
@@ -17,8 +17,8 @@ impl Memory {
         Self { resources: Resources { requests: amounts("requests"), limits: amounts("limits") }, jvm: None }
     }
 
-    /// Takes the heap from the options of Java; later ones win.
-    pub(super) fn take_heap<'a>(&mut self, options: impl Iterator<Item = &'a Fact<String>>) {
+    /// Sets the heap and direct memory sizes from JVM options. Later options win.
+    pub(super) fn set_heap<'a>(&mut self, options: impl Iterator<Item = &'a Fact<String>>) {
         let options: Vec<&Fact<String>> = options.collect();
         let last = |name: &str| options.iter().rev().find_map(|text| Some(text.with(java_size(text, name)?)));
         self.jvm = last("-Xmx").map(|heap| Jvm { heap, direct: last("-XX:MaxDirectMemorySize="), options: Vec::new() });
@@ -41,11 +41,11 @@ fn amounts(node: Option<&Node>, path: &FieldPath) -> BTreeMap<String, Fact<Quant
     amounts
 }
 
-/// Reads the last size that a text gives behind an option, in bytes: `-Xmx4g`.
+/// Returns the size in bytes of the last occurrence of a JVM option, such as `-Xmx4g`.
 pub fn java_size(text: &str, option: &str) -> Option<u64> {
-    let (_, behind) = text.rsplit_once(option)?;
-    let digits = behind.len() - behind.trim_start_matches(|c: char| c.is_ascii_digit()).len();
-    let (number, unit) = behind.split_at_checked(digits)?;
+    let (_, value) = text.rsplit_once(option)?;
+    let digits = value.len() - value.trim_start_matches(|c: char| c.is_ascii_digit()).len();
+    let (number, unit) = value.split_at_checked(digits)?;
     let shift = match unit.bytes().next().map(|unit| unit.to_ascii_lowercase()) {
         Some(b'k') => 10,
         Some(b'm') => 20,

@@ -1,24 +1,27 @@
-//! Manifests of anyone → what there is of RocketMQ in them, each fact with the place it came from.
+//! Finds the RocketMQ components in third-party manifests, and records the source location of each fact.
 //!
-//! A [`Cluster`](crate::cluster::Cluster) is complete, because values leave nothing open: whoever checks or renders it may rely on
-//! every field. A manifest of others leaves most of that open, so this model is another one: [`Found`] holds what was
-//! read and nothing that was guessed. What a config file says is in it as text, and what is not known is a value too
-//! ([`Config::Unknown`], no version, no replicas). The two meet in the manifests: those of a `Cluster` are recognised
-//! as its groups, members, listeners and addresses, and a test holds every example to that.
+//! A [`Cluster`](crate::cluster::Cluster) is complete, because values have a default for every field. Third-party
+//! manifests leave much unspecified, so they have their own model: [`Found`] holds only what was read, never a guess.
+//! Config files are kept as text, and unknown facts are explicit ([`Config::Unknown`], no version, no replica count).
+//! A test checks for every example that discovery recovers the groups, replicas, listeners and addresses of a
+//! `Cluster` from its rendered manifests.
 //!
-//! Objects are shown to a [`Finder`] one after another, and it keeps facts, not trees. What suffices to be a part of
-//! RocketMQ is written in [`evidence`].
+//! A [`Finder`] receives documents one at a time and keeps facts, not trees. [`evidence`] defines when a container
+//! counts as a RocketMQ component.
 
 pub(crate) mod agent;
+mod autoscaler;
 mod by_namespace;
 mod config;
 mod config_keys;
 mod container;
 mod environment;
 pub mod evidence;
+mod fact;
 mod files;
 mod finder;
 mod group;
+mod home;
 mod index;
 mod labels;
 mod large_group;
@@ -28,26 +31,25 @@ mod live;
 mod memory;
 mod model;
 mod network;
-mod operated;
+mod operator;
 mod pinned;
-mod scaler;
 mod scripts;
 pub mod shell;
 mod start;
 mod store;
 #[cfg(test)]
 mod tests;
-mod traits;
 mod variables;
 pub mod volume;
 mod workload;
+mod workload_facts;
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use config::{Config, ConfigMap, ConfigText, FileId};
 pub(crate) use config_keys::{ELECTING, Entries, Locator, entries, entries_of};
-pub use container::{Container, texts};
+pub use container::Container;
 pub use environment::{Environment, Variable, refers_to};
 pub use evidence::{Evidence, Sign};
 pub(crate) use finder::Detail;
@@ -60,12 +62,12 @@ pub use large_group::LargeGroup;
 pub use listen::Listens;
 pub use memory::java_size;
 pub use network::{Budget, Ingress, Service, ServicePort, TargetPort};
-pub use operated::Operated;
+pub use operator::Operated;
 pub use scripts::Scripts;
 pub use start::{Call, Line, Program, Start, calls_for_stop, hook, is_shell, unquoted};
 pub(crate) use store::DISKS;
 pub use store::LOSS;
-pub use variables::Variables;
+pub use variables::{Variables, texts};
 pub use workload::{MOST_PODS, Nodes, Workload, required};
 
 pub use crate::cluster::Listener;
@@ -74,104 +76,106 @@ use crate::k8s::documents::Identity;
 pub use crate::rocketmq::Image;
 use crate::yaml::FieldPath;
 
-/// Where an object stands.
+/// The position of an object in the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
-    /// The number of its document, as whoever shows the objects counts them.
+    /// The index of its document, as passed to [`Finder::look`].
     pub document: usize,
-    /// Where it stands in the document: the root, or an item of a list.
+    /// Its path in the document: the root, or an item of a `List`.
     pub path: FieldPath,
 }
 
-/// What there is of RocketMQ in a stream of manifests.
+/// The RocketMQ components in a set of manifests, with the objects related to them.
 #[derive(Clone, Debug, Default)]
 pub struct Found {
-    /// The parts, in the order of the stream.
+    /// The components, in input order.
     pub parts: Vec<Part>,
-    /// The containers of RocketMQ of which nothing tells what they run.
+    /// The RocketMQ containers whose role could not be determined.
     pub unsure: Vec<Unsure>,
-    /// What makes the Pods of the parts.
+    /// The workloads that run the components.
     pub workloads: Vec<Workload>,
-    /// The Services of the stream, whatever stands behind them.
+    /// All Services in the input, including those of other applications.
     pub services: Vec<Service>,
-    /// The Ingresses of the stream.
+    /// All Ingresses and similar routes in the input.
     pub ingresses: Vec<Ingress>,
-    /// The objects of a beta version that have no other place here: its location, and the object.
+    /// The objects with a beta `apiVersion`, each with that field.
     pub betas: Vec<(Fact<String>, Identity)>,
-    /// The storage classes of the stream whose volumes are disks: a new one belongs to root.
+    /// The names of the storage classes that provision block volumes. A new block volume is owned by root.
     pub disks: BTreeSet<String>,
-    /// The disruption budgets of the stream.
+    /// All `PodDisruptionBudgets` in the input.
     pub budgets: Vec<Budget>,
-    /// The `ConfigMaps` that the parts mount.
+    /// The `ConfigMaps` that the components mount or read variables from.
     pub config_maps: Vec<ConfigMap>,
-    /// Where the `ConfigMaps` stand that no part mounts.
+    /// The positions of the `ConfigMaps` that no component mounts.
     pub unmounted: Vec<Place>,
-    /// The node ports of the stream, each with its Service.
+    /// The node ports in the input, each with the first Service that uses it.
     pub node_ports: BTreeMap<u16, Identity>,
     node_volumes: pinned::NodeVolumes,
-    /// By the place of each workload.
-    traits: BTreeMap<Place, traits::Traits>,
+    /// Keyed by the position of each workload.
+    workload_facts: BTreeMap<Place, workload_facts::WorkloadFacts>,
     live: live::Live,
     index: OnceCell<index::Index>,
 }
 
-/// A part of RocketMQ: one program in one container.
+/// A RocketMQ component: one program in one container.
 #[derive(Clone, Debug)]
 pub struct Part {
-    /// What it does.
+    /// Its role, such as broker or name server.
     pub role: Role,
-    /// What makes its Pods: the index in [`Found::workloads`].
+    /// The index of its workload in [`Found::workloads`].
     pub workload: usize,
-    /// The container; nothing for a resource of the RocketMQ operator, which makes the Pods of it.
+    /// The container; `None` for a custom resource of the RocketMQ operator, which generates the Pods.
     pub container: Option<Container>,
-    /// Why it is this part.
+    /// The evidence for its role.
     pub evidence: Vec<Evidence>,
     /// The config file that it reads.
     pub config: Config,
-    /// The mounted files that are config files of this part by their keys, whether it reads them or not.
+    /// The mounted files whose keys mark them as config files for this role, whether or not it reads them.
     pub mounted: Vec<FileId>,
-    /// True when one of them can have become the file that it reads, although that is not known.
+    /// True if the file that it reads is unknown, but may be generated from one of `mounted`.
     pub can_read_mounted: bool,
-    /// The index of its program in [`Start::programs`], where the command tells it.
+    /// The index of its program in [`Start::programs`], if the command names the program.
     pub program: Option<usize>,
 }
 
-/// A container of RocketMQ of which nothing tells what it runs.
+/// A RocketMQ container whose role could not be determined.
 #[derive(Clone, Debug)]
 pub struct Unsure {
-    /// What makes its Pods.
+    /// Its workload.
     pub identity: Identity,
-    /// The template that it came from, where Helm says.
+    /// The Helm template that the workload came from, if known.
     pub template: Option<String>,
     /// The name of the container.
     pub container: String,
-    /// Why it is of RocketMQ.
+    /// The evidence that it belongs to RocketMQ.
     pub evidence: Vec<Evidence>,
 }
 
 impl Found {
     /// Removes every workload whose index is not in a sorted list.
     pub(crate) fn retain_workloads(&mut self, indexes: &[usize]) {
-        self.parts.retain_mut(|part| indexes.binary_search(&part.workload).map(|new| part.workload = new).is_ok());
+        self.parts.retain_mut(|component| {
+            indexes.binary_search(&component.workload).map(|new| component.workload = new).is_ok()
+        });
         let mut index = 0..;
         self.workloads.retain(|_| index.next().is_some_and(|index| indexes.binary_search(&index).is_ok()));
         self.index = OnceCell::new();
     }
 
-    /// Returns the first workload with brokers among those with these indexes: it names their cluster.
+    /// Returns the first broker workload among these indexes. Messages use it to name the cluster.
     pub(crate) fn first_broker(&self, indexes: &[usize]) -> Option<&Workload> {
         let mut workloads = indexes.iter().filter_map(|index| self.workloads.get(*index));
-        workloads.find(|workload| self.parts_of(workload).any(|part| part.role == Role::Broker))
+        workloads.find(|workload| self.parts_of(workload).any(|component| component.role == Role::Broker))
     }
 
-    /// Returns the workload of a part.
-    pub fn workload(&self, part: &Part) -> Option<&Workload> {
-        self.workloads.get(part.workload)
+    /// Returns the workload of a component.
+    pub fn workload(&self, component: &Part) -> Option<&Workload> {
+        self.workloads.get(component.workload)
     }
 
-    /// Returns the files of `ConfigMaps` in the container of a part; nothing where one of these is not in the stream.
-    pub fn files_in(&self, part: &Part) -> Option<Vec<&ConfigText>> {
-        let (workload, container) = (self.workload(part)?, part.container.as_ref()?);
+    /// Returns the files of all `ConfigMaps` that a component mounts; `None` if it mounts files that the input lacks.
+    pub fn files_in(&self, component: &Part) -> Option<Vec<&ConfigText>> {
+        let (workload, container) = (self.workload(component)?, component.container.as_ref()?);
         let mut files = Vec::new();
         for mount in &container.mounts {
             let volume = workload.volume(mount)?;
@@ -185,16 +189,17 @@ impl Found {
         Some(files)
     }
 
-    /// Returns true for a dashboard whose file asks for a login, and for one whose file is not known.
-    pub fn can_ask_for_login(&self, part: &Part) -> bool {
-        let asks = |line: &str| {
+    /// Returns true if a mounted file of the RocketMQ Dashboard requires a login, or if its files are unknown.
+    pub fn can_ask_for_login(&self, component: &Part) -> bool {
+        let requires_login = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
             line.starts_with(['l', 'r'])
                 && line.contains("login")
                 && line.contains("required")
                 && line.ends_with("true")
         };
-        self.files_in(part).is_none_or(|files| files.iter().any(|file| file.text.value.lines().any(asks)))
+        self.files_in(component)
+            .is_none_or(|files| files.iter().any(|file| file.text.value.lines().any(requires_login)))
     }
 }
 
@@ -204,27 +209,27 @@ impl Part {
         self.container.as_ref()?.start.programs.get(self.program?)
     }
 
-    /// Returns the files that it is known to read: one, or one for each Pod.
+    /// Returns the config files that it is known to read: one for all Pods, or one for each Pod.
     pub fn files(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { &[] }
     }
 
-    /// Returns what a variable tells an image or a script about a config key, where the file that is read is not known.
+    /// Returns the value that an environment variable gives a config key. Applies only if the config file is unknown.
     pub fn told(&self, key: &str) -> Option<&str> {
         if !matches!(self.config, Config::Unknown(_)) {
             return None;
         }
         let container = self.container.as_ref()?;
-        container.told.iter().find(|(known, _)| *known == key).map(|(_, value)| value.as_str())
+        container.told.iter().find(|(name, _)| *name == key).map(|(_, value)| value.as_str())
     }
 
-    /// Returns the files that count for one that is not known: a script completes them at the start of each Pod.
+    /// Returns the mounted files from which a startup script probably generates the unknown config file.
     pub fn templates(&self) -> &[FileId] {
         let is_unknown = matches!(self.config, Config::Unknown(_));
         if is_unknown && self.can_read_mounted { &self.mounted } else { &[] }
     }
 
-    /// Returns the files that it reads, or else those that a script completes for it.
+    /// Returns the config files that it reads, or else its [`templates`](Self::templates).
     pub(crate) fn likely_files(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { self.templates() }
     }
@@ -235,10 +240,10 @@ impl Part {
     }
 }
 
-/// Returns true unless both objects name a namespace and it is another one.
-fn is_same_namespace(one: &Identity, other: &Identity) -> bool {
-    match (&one.namespace, &other.namespace) {
-        (Some(one), Some(other)) => one == other,
+/// Returns false only if both objects specify a namespace and the two differ.
+fn is_same_namespace(left: &Identity, right: &Identity) -> bool {
+    match (&left.namespace, &right.namespace) {
+        (Some(left), Some(right)) => left == right,
         _ => true,
     }
 }

@@ -1,12 +1,13 @@
-//! On which node a Pod runs, where manifests name it.
+//! Finds the node that a Pod is pinned to, by its spec or by a local `PersistentVolume`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::volume::{Volume, VolumeSource};
 use super::{Found, Workload};
+use crate::k8s::view::PodSpec;
 use crate::yaml::{FieldPath, Node};
 
-/// The label by which a node is known.
+/// The label that holds the name of a node.
 pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The node of each local `PersistentVolume`, by the namespace and name of the PVC that it is reserved for.
@@ -18,12 +19,12 @@ impl NodeVolumes {
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
         let claim = |field| spec.get("claimRef")?.get(field)?.as_str();
-        let node = only(named(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
+        let node = single(listed_nodes(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
         self.0.entry(format!("{}/{}", claim("namespace").unwrap_or(""), claim("name")?)).or_insert(node);
         Some(())
     }
 
-    /// A reservation without a namespace fits any.
+    /// A `claimRef` without a namespace matches every namespace.
     fn node(&self, namespace: Option<&str>, claim: &str) -> Option<&str> {
         namespace
             .into_iter()
@@ -33,23 +34,27 @@ impl NodeVolumes {
     }
 }
 
-/// Returns the only node on which the Pods of a workload may run, given their specification.
-pub(super) fn node(spec: &Node) -> Option<String> {
-    let own = spec.get("nodeName").or_else(|| spec.get("nodeSelector")?.get(HOSTNAME));
-    own.and_then(Node::as_str).map(str::to_owned).or_else(|| only(allowed(spec)?))
+/// Returns the only node that a Pod spec allows, if there is one.
+pub(super) fn node(spec: PodSpec<'_>) -> Option<String> {
+    let pinned = spec.get("nodeName").or_else(|| spec.get("nodeSelector")?.get(HOSTNAME));
+    pinned.and_then(Node::as_str).map(str::to_owned).or_else(|| single(allowed(spec)?))
 }
 
 /// Returns the nodes to which required node affinity restricts Pods by name.
-pub(super) fn allowed(spec: &Node) -> Option<Vec<String>> {
-    named(spec.at(&FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]))?)
+pub(super) fn allowed(spec: PodSpec<'_>) -> Option<Vec<String>> {
+    listed_nodes(spec.at(&FieldPath::from([
+        "affinity",
+        "nodeAffinity",
+        "requiredDuringSchedulingIgnoredDuringExecution",
+    ]))?)
 }
 
-fn only(mut nodes: Vec<String>) -> Option<String> {
+fn single(mut nodes: Vec<String>) -> Option<String> {
     nodes.pop().filter(|_| nodes.is_empty())
 }
 
 /// Returns the nodes that a node selector admits, if each of its terms lists them by name.
-fn named(selector: &Node) -> Option<Vec<String>> {
+fn listed_nodes(selector: &Node) -> Option<Vec<String>> {
     let lists_names = |rule: &&Node| {
         let text = |field| rule.get(field).and_then(Node::as_str);
         matches!(text("key"), Some(HOSTNAME | "metadata.name")) && text("operator") == Some("In")

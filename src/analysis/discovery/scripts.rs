@@ -4,26 +4,29 @@ use super::volume::{self, Mounted};
 use super::{ConfigText, Found, Part, is_shell, shell};
 use crate::cluster::{ConfigEntry, Fact};
 use crate::diagnostic::source::{Location, Sources, Span};
+use crate::k8s::view::{self, PodSpec};
 use crate::yaml::Node;
 
-/// What a shell runs in the Pod of a part, as far as manifests hold it.
+/// The shell code in the Pod of a component that is visible in the manifests.
 #[derive(Clone, Debug, Default)]
 pub struct Scripts {
-    /// The words of its init containers, its own, and the scripts in the `ConfigMaps` of its Pod.
+    /// The arguments of its init containers, `postStart` hooks and own container, and the scripts in the Pod's
+    /// `ConfigMaps`.
     texts: Vec<Fact<String>>,
-    /// The script out of a `ConfigMap` that its command runs.
+    /// The script from a `ConfigMap` that its command runs.
     pub started: Option<Fact<String>>,
 }
 
 impl Found {
-    /// Returns the scripts of a part, given the specification of its Pods.
-    pub fn scripts(&self, part: &Part, pod: &Node) -> Scripts {
-        let (Some(workload), Some(container)) = (self.workload(part), &part.container) else {
+    /// Returns the scripts of a component. `pod` is its Pod spec.
+    pub fn scripts(&self, component: &Part, pod: &Node) -> Scripts {
+        let (Some(workload), Some(container)) = (self.workload(component), &component.container) else {
             return Scripts::default();
         };
-        let before = pod.items("initContainers").iter().flat_map(|init| [init.items("command"), init.items("args")]);
-        let hook = pod.items("containers").iter().filter_map(|own| own.get("lifecycle")?.get("postStart")?.get("exec"));
-        let words = before.chain(hook.map(|exec| exec.items("command"))).flatten().filter_map(|word| {
+        let pod = PodSpec::new(pod);
+        let init = pod.init_containers().flat_map(view::Container::command_line);
+        let hooks = pod.containers().filter_map(|any| any.node().get("lifecycle")?.get("postStart")?.get("exec"));
+        let words = init.chain(hooks.flat_map(|exec| exec.items("command"))).filter_map(|word| {
             Some(Fact { value: word.as_word()?, field: "command".to_owned(), location: word.location, section: None })
         });
         let maps = workload.volumes.iter().flat_map(volume::Volume::config_maps);
@@ -40,31 +43,31 @@ impl Found {
                 map.entries.iter().find(|text| text.key == key).map(|text| text.text.clone())
             })
         };
-        let own = &container.environment.words;
+        let arguments = &container.environment.words;
         let last = match &container.start.line {
             Some(line) => shell::read(&line.text).commands.pop().map(|command| command.words).unwrap_or_default(),
-            None => own.iter().map(|word| word.value.clone()).collect(),
+            None => arguments.iter().map(|word| word.value.clone()).collect(),
         };
         let program = last.iter().find(|word| !is_shell(word) && !word.starts_with('-') && *word != "exec");
         Scripts {
-            texts: words.chain(own.iter().cloned()).chain(mounted).collect(),
+            texts: words.chain(arguments.iter().cloned()).chain(mounted).collect(),
             started: program.and_then(|path| file(path)),
         }
     }
 }
 
 impl Scripts {
-    /// Returns their lines, without comments.
+    /// Returns the lines of all scripts, without comments.
     pub fn lines(&self) -> impl Iterator<Item = &str> {
         self.texts.iter().flat_map(|text| text.lines()).map(str::trim).filter(|line| !line.starts_with('#'))
     }
 
-    /// Returns true when one of them holds one of these words.
+    /// Returns true if a line contains one of these strings.
     pub fn mention(&self, words: &[&str]) -> bool {
         self.lines().any(|line| words.iter().any(|word| line.contains(word)))
     }
 
-    /// Returns the lines that they write into a config file: by `echo`, or out of a here-document.
+    /// Returns the config entries that the scripts write with `echo`, `printf` or a here-document.
     pub fn written(&self, sources: &Sources) -> Vec<ConfigEntry> {
         let mut entries = Vec::new();
         for text in &self.texts {
@@ -78,8 +81,8 @@ impl Scripts {
                     }
                     None if !is_for_file => continue,
                     None => {
-                        end = here_document(line);
-                        echoed(line)
+                        end = here_document_delimiter(line);
+                        echoed_lines(line)
                     }
                 };
                 entries.extend(settings.iter().filter_map(|setting| entry(sources, text, setting)));
@@ -89,14 +92,14 @@ impl Scripts {
     }
 }
 
-/// Returns the word that ends the here-document which begins in a line.
-fn here_document(line: &str) -> Option<&str> {
+/// Returns the delimiter of the here-document that starts in this line.
+fn here_document_delimiter(line: &str) -> Option<&str> {
     let (_, rest) = line.split_once("<<")?;
     rest.split([' ', '-', '\'', '"', '>', '\\']).find(|word| !word.is_empty())
 }
 
-/// Returns the lines that a line for a shell writes into files.
-fn echoed(line: &str) -> Vec<String> {
+/// Returns the lines that `echo` and `printf` commands in this line redirect to files.
+fn echoed_lines(line: &str) -> Vec<String> {
     let text = |command: shell::Command| {
         let (first, rest) = command.words.split_first()?;
         let text = rest.iter().take_while(|word| !word.starts_with('>')).filter(|word| !word.starts_with('-'));
@@ -107,7 +110,7 @@ fn echoed(line: &str) -> Vec<String> {
     texts.iter().flat_map(|text| text.split("\\n")).map(str::to_owned).collect()
 }
 
-/// Reads `key=value`, and looks for its place in a script.
+/// Parses `key=value`, and locates it in the script.
 fn entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigEntry> {
     let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
     if !key.starts_with(|first: char| first.is_ascii_lowercase())
@@ -116,10 +119,10 @@ fn entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigE
         return None;
     }
     let location = script.location.map(|whole| {
-        let found = sources.text(whole.source).get(whole.span.range()).and_then(|text| text.find(line));
-        let start = found.map(|start| whole.span.range().start + start);
+        let offset = sources.text(whole.source).get(whole.span.range()).and_then(|text| text.find(line));
+        let start = offset.map(|start| whole.span.range().start + start);
         start.map_or(whole, |start| Location { span: Span::new(start, start + line.len()), ..whole })
     });
-    let place = Fact { location, ..script.with(()) };
-    Some(ConfigEntry { key: place.with(key.to_owned()), value: place.with(value.to_owned()) })
+    let located = Fact { location, ..script.with(()) };
+    Some(ConfigEntry { key: located.with(key.to_owned()), value: located.with(value.to_owned()) })
 }

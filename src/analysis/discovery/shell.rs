@@ -1,33 +1,33 @@
-//! What a line for a shell runs, as far as it is a row of plain commands.
+//! A minimal shell parser that splits a script into simple commands.
 
 use std::ops::Range;
 
-/// A text for a shell.
+/// A parsed shell script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
     /// Its commands, in order.
     pub commands: Vec<Command>,
-    /// False when something in it is more than a plain command: a condition, a loop, a function, a here-document.
+    /// False if it has more than simple commands: a condition, a loop, a function, a subshell or a here-document.
     pub is_plain: bool,
 }
 
-/// One plain command.
+/// One simple command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Command {
     /// Its words, without quotes.
     pub words: Vec<String>,
-    /// Where each word stands in the text.
+    /// The byte range of each word in the script.
     pub places: Vec<Range<usize>>,
-    /// Where it stands in the text.
+    /// Its byte range in the script.
     pub range: Range<usize>,
-    /// What ends it.
+    /// The operator that ends it.
     pub end: End,
 }
 
-/// What stands behind a command.
+/// The operator after a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum End {
-    /// A line end, a semicolon or the end of the text.
+    /// A newline, a semicolon or the end of the script.
     #[default]
     Line,
     /// `&&` or `||`.
@@ -38,49 +38,50 @@ pub enum End {
     Background,
 }
 
-/// Words with which something begins that is no plain command, or that changes what signals do.
+/// Words that begin a compound command, or that change signal handling.
 const KEYWORDS: [&str; 18] = [
     "if", "then", "else", "elif", "fi", "for", "while", "until", "do", "done", "case", "esac", "function", "trap",
     "wait", "{", "}", "!",
 ];
 
-/// Reads a text for a shell.
+/// Parses a shell script.
 pub fn read(text: &str) -> Script {
-    let mut reader = Reader { text, at: 0, script: Script { is_plain: true, ..Script::default() }, current: None };
-    while let Some(character) = reader.peek() {
-        reader.step(character);
+    let mut parser = Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current: None };
+    while let Some(character) = parser.peek() {
+        parser.step(character);
     }
-    reader.end(End::Line);
-    reader.script
+    parser.end(End::Line);
+    parser.script
 }
 
-/// Commands that write no config file, as long as none is named.
-const HARMLESS: [&str; 12] =
+/// Commands that write no config file, unless their arguments name one.
+const NON_WRITING_COMMANDS: [&str; 12] =
     ["cd", "chown", "date", "echo", "env", "exec", "exit", "export", "mkdir", "set", "sleep", "ulimit"];
 
-/// Returns true when something beside this command can write the config file that it reads.
-pub(super) fn prepares(text: &str, program: &Range<usize>) -> bool {
+/// Returns true if another command in the script may write the config file that `program` reads.
+pub(super) fn may_write_config(text: &str, program: &Range<usize>) -> bool {
     let script = read(text);
     let mut others = script.commands.iter().filter(|command| command.range.start != program.start);
     !script.is_plain
         || others.any(|command| {
             let is_server = |word: &String| word.ends_with("mqnamesrv") || word.ends_with("mqbroker");
-            let is_harmless = command.words.first().is_some_and(|word| HARMLESS.contains(&word.as_str()))
-                || command.words.iter().any(is_server);
-            !is_harmless || command.words.iter().any(|word| word.contains(".conf") || word.contains(".properties"))
+            let is_non_writing =
+                command.words.first().is_some_and(|word| NON_WRITING_COMMANDS.contains(&word.as_str()))
+                    || command.words.iter().any(is_server);
+            !is_non_writing || command.words.iter().any(|word| word.contains(".conf") || word.contains(".properties"))
         })
 }
 
-struct Reader<'a> {
+struct Parser<'a> {
     text: &'a str,
-    at: usize,
+    offset: usize,
     script: Script,
     current: Option<Command>,
 }
 
-impl Reader<'_> {
+impl Parser<'_> {
     fn rest(&self) -> &str {
-        self.text.get(self.at..).unwrap_or_default()
+        self.text.get(self.offset..).unwrap_or_default()
     }
 
     fn peek(&self) -> Option<char> {
@@ -88,35 +89,35 @@ impl Reader<'_> {
     }
 
     fn skip(&mut self, text: &str) -> bool {
-        let is_there = self.rest().starts_with(text);
-        self.at += if is_there { text.len() } else { 0 };
-        is_there
+        let matches = self.rest().starts_with(text);
+        self.offset += if matches { text.len() } else { 0 };
+        matches
     }
 
     fn step(&mut self, character: char) {
         match character {
-            ' ' | '\t' | '\r' => self.at += 1,
+            ' ' | '\t' | '\r' => self.offset += 1,
             '\\' if self.skip("\\\n") || self.skip("\\\r\n") => {}
             '#' => {
                 let comment = self.rest();
-                self.at += comment.find('\n').unwrap_or(comment.len());
+                self.offset += comment.find('\n').unwrap_or(comment.len());
             }
             '\n' | ';' => {
-                self.at += 1;
+                self.offset += 1;
                 self.end(End::Line);
             }
             '&' if self.skip("&&") => self.end(End::Condition),
             '|' if self.skip("||") => self.end(End::Condition),
             '&' if !self.rest().starts_with("&>") => {
-                self.at += 1;
+                self.offset += 1;
                 self.end(End::Background);
             }
             '|' => {
-                self.at += 1;
+                self.offset += 1;
                 self.end(End::Pipe);
             }
             '(' | ')' => {
-                self.at += 1;
+                self.offset += 1;
                 self.script.is_plain = false;
                 self.end(End::Line);
             }
@@ -131,30 +132,30 @@ impl Reader<'_> {
     }
 
     fn word(&mut self) {
-        let start = self.at;
+        let start = self.offset;
         let mut word = String::new();
-        while let Some(character) = self.peek().filter(|found| !self.ends_word(*found)) {
+        while let Some(character) = self.peek().filter(|ch| !self.ends_word(*ch)) {
             match character {
                 '\'' => self.single_quoted(&mut word),
                 '"' => self.double_quoted(&mut word),
                 '\\' => {
-                    self.at += 1;
-                    self.take(&mut word);
+                    self.offset += 1;
+                    self.consume(&mut word);
                 }
                 '$' if self.rest().starts_with("$(") => self.substitution(&mut word),
                 '`' => {
                     self.script.is_plain = false;
-                    self.take(&mut word);
+                    self.consume(&mut word);
                 }
-                _ => self.take(&mut word),
+                _ => self.consume(&mut word),
             }
         }
         self.push(word, start);
     }
 
-    /// An `&` beside `>` belongs to a redirection.
+    /// An `&` next to `>` is part of a redirection.
     fn ends_word(&self, character: char) -> bool {
-        let before = self.text.get(..self.at).unwrap_or_default();
+        let before = self.text.get(..self.offset).unwrap_or_default();
         match character {
             ' ' | '\t' | '\r' | '\n' | ';' | '|' | '(' | ')' => true,
             '&' => !before.ends_with('>') && !self.rest().starts_with("&>"),
@@ -163,7 +164,7 @@ impl Reader<'_> {
     }
 
     fn push(&mut self, word: String, start: usize) {
-        let end = self.at;
+        let end = self.offset;
         self.script.is_plain &= !word.contains("<<");
         let command = self.current.get_or_insert_with(|| Command { range: start..end, ..Command::default() });
         if command.words.is_empty() && KEYWORDS.contains(&word.as_str()) {
@@ -174,50 +175,50 @@ impl Reader<'_> {
         command.range.end = end;
     }
 
-    fn take(&mut self, word: &mut String) {
+    fn consume(&mut self, word: &mut String) {
         if let Some(character) = self.peek() {
             word.push(character);
-            self.at += character.len_utf8();
+            self.offset += character.len_utf8();
         }
     }
 
     fn single_quoted(&mut self, word: &mut String) {
-        self.at += 1;
-        let rest = self.text.get(self.at..).unwrap_or_default();
+        self.offset += 1;
+        let rest = self.text.get(self.offset..).unwrap_or_default();
         let length = rest.find('\'').unwrap_or(rest.len());
         word.push_str(rest.get(..length).unwrap_or_default());
-        self.at = (self.at + length + 1).min(self.text.len());
+        self.offset = (self.offset + length + 1).min(self.text.len());
     }
 
     fn double_quoted(&mut self, word: &mut String) {
-        self.at += 1;
+        self.offset += 1;
         while let Some(character) = self.peek() {
             match character {
                 '"' => {
-                    self.at += 1;
+                    self.offset += 1;
                     return;
                 }
                 '\\' if self.rest().starts_with(['\\']) && self.is_escape() => {
-                    self.at += 1;
-                    self.take(word);
+                    self.offset += 1;
+                    self.consume(word);
                 }
                 '$' if self.rest().starts_with("$(") => self.substitution(word),
-                _ => self.take(word),
+                _ => self.consume(word),
             }
         }
     }
 
-    /// Inside double quotes a backslash is one before these characters only.
+    /// Inside double quotes, a backslash escapes only these characters.
     fn is_escape(&self) -> bool {
         self.rest().chars().nth(1).is_some_and(|next| matches!(next, '"' | '\\' | '$' | '`' | '\n'))
     }
 
-    /// Takes `$(…)` as it is written.
+    /// Consumes `$(…)` verbatim.
     fn substitution(&mut self, word: &mut String) {
         let mut depth = 0_u32;
         while let Some(character) = self.peek() {
             depth += u32::from(character == '(');
-            self.take(word);
+            self.consume(word);
             if character == ')' {
                 depth = depth.saturating_sub(1);
                 if depth == 0 {
@@ -232,7 +233,7 @@ impl Reader<'_> {
 mod tests {
     use super::*;
 
-    fn shown(text: &str) -> String {
+    fn summary(text: &str) -> String {
         let script = read(text);
         let command = |command: &Command| {
             let end = match command.end {
@@ -248,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn plain_commands_are_taken_apart() {
+    fn simple_commands_are_split() {
         for (text, want) in [
             ("", ""),
             ("cd ../bin && sh mqbroker -c /a.conf", "cd_../bin &&/sh_mqbroker_-c_/a.conf"),
@@ -265,15 +266,15 @@ mod tests {
             ("a \"b\\\"c\" d\\ e", "a_b\"c_d e"),
             ("a 'open", "a_open"),
         ] {
-            assert_eq!(shown(text), want, "{text:?}");
+            assert_eq!(summary(text), want, "{text:?}");
         }
     }
 
     #[test]
-    fn commands_know_their_place() {
+    fn commands_have_their_byte_range() {
         let text = "cd /x && sh  mqbroker -c 'a' ; b";
-        let places: Vec<&str> =
+        let slices: Vec<&str> =
             read(text).commands.iter().map(|command| text.get(command.range.clone()).unwrap()).collect();
-        assert_eq!(places, ["cd /x", "sh  mqbroker -c 'a'", "b"]);
+        assert_eq!(slices, ["cd /x", "sh  mqbroker -c 'a'", "b"]);
     }
 }

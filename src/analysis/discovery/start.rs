@@ -1,78 +1,79 @@
-//! What a container runs: which RocketMQ programs, and how.
+//! Parses the command of a container: which RocketMQ programs it starts, and how.
 
 use std::ops::Range;
 
 use super::Role;
 use super::shell::{self, Command, End};
+use crate::k8s::view::Container;
 use crate::yaml::{FieldPath, Node};
 
-/// What a container runs, as far as its `command` and `args` tell.
+/// What a container runs, according to its `command` and `args`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Start {
     /// The RocketMQ programs, in the order in which they are started.
     pub programs: Vec<Program>,
-    /// The text that a shell is given, if it is.
+    /// The script of `sh -c`, if the container runs one.
     pub line: Option<Line>,
     /// True when there is a `command`; without one the image decides what runs.
     pub has_command: bool,
-    /// The words of `args` without a `command`: the image's entrypoint gets them.
+    /// The `args` of a container without a `command`, which are passed to the image's entrypoint.
     pub entrypoint_words: Vec<String>,
-    /// True when it only waits, as a Pod for `kubectl exec` does.
+    /// True if it only runs `sleep` or `tail`, as a Pod for `kubectl exec` does.
     pub is_idle: bool,
 }
 
-/// A text for a shell.
+/// The script argument of `sh -c`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// Where it stands below the container: `command[2]`.
+    /// Its path in the container, such as `command[2]`.
     pub field: FieldPath,
     /// The text.
     pub text: String,
-    /// True when it is a row of plain commands.
+    /// True if it consists of simple commands only. See [`shell::Script::is_plain`].
     pub is_plain: bool,
-    /// True when something in it runs beside the rest.
+    /// True if it runs a command in the background.
     pub has_background: bool,
 }
 
 /// A RocketMQ program that is started.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Program {
-    /// Which one.
+    /// Its role.
     pub role: Role,
-    /// The word that says so: `mqbroker`, or the class.
+    /// The argument that identifies it: a script such as `mqbroker`, a main class or a jar.
     pub word: String,
-    /// The words before it: `java` and its options, or nothing.
+    /// The arguments before `word`: `java` and its options. Empty for a script such as `mqbroker`.
     pub before: Vec<String>,
-    /// The words behind it.
+    /// The arguments after `word`.
     pub arguments: Vec<String>,
     /// How it is started.
     pub call: Call,
-    /// True when it takes the place of the shell that starts it.
+    /// True if it replaces its shell with `exec`.
     pub is_exec: bool,
-    /// True when the shell ends with it and waits for nothing else.
+    /// True if it is the last command and runs in the foreground.
     pub is_last: bool,
-    /// Where its command stands in the text for the shell.
+    /// The byte range of its command in the shell script.
     pub range: Range<usize>,
-    /// Where its arguments begin there.
+    /// The byte offset in the shell script at which its arguments begin.
     pub behind: usize,
-    /// True when variables are set for it alone.
+    /// True if variable assignments precede it.
     pub has_assignments: bool,
 }
 
 /// How a program is started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Call {
-    /// By `java` itself.
+    /// Directly with `java`.
     Java,
-    /// By a script of RocketMQ, which stays in front of Java.
+    /// With a RocketMQ start script, which remains the parent of the JVM.
     Script,
-    /// By another program in front of these.
+    /// Through a wrapper such as `tini` or `nohup`.
     Wrapped,
 }
 
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];
 const WRAPPERS: [&str; 6] = ["nohup", "env", "tini", "dumb-init", "catatonit", "su-exec"];
-/// What a shell puts before a command.
+/// Shell keywords that can precede a command.
 const KEYWORDS: [&str; 6] = ["exec", "then", "do", "else", "{", "!"];
 const SCRIPTS: [(&str, Role); 4] = [
     ("mqnamesrv", Role::NameServer),
@@ -90,34 +91,34 @@ const JARS: [(&str, Role); 3] =
     [("rocketmq-dashboard", Role::Console), ("rocketmq-console", Role::Console), ("rocketmq-exporter", Role::Exporter)];
 
 impl Start {
-    /// Reads the `command` and `args` of a container; `expanded` replaces the references to variables in a word.
+    /// Reads the `command` and `args` of a container. `expanded` substitutes the variable references in an argument.
     pub fn of(container: &Node, expanded: impl Fn(&str) -> String) -> Self {
-        let words: Vec<(FieldPath, String)> = ["command", "args"]
+        let container = Container::new(container);
+        let words: Vec<(FieldPath, String)> = [("command", container.command()), ("args", container.args())]
             .into_iter()
-            .flat_map(|field| {
-                let items = container.items(field);
+            .flat_map(|(field, items)| {
                 items.iter().enumerate().map(move |(index, item)| (FieldPath::from([field]).index(index), item))
             })
             .filter_map(|(field, item)| Some((field, expanded(item.as_str()?))))
             .collect();
-        let has_command = container.get("command").and_then(Node::as_sequence).is_some_and(|words| !words.is_empty());
-        match line(&words) {
-            Some(line) => Self::of_line(line, has_command),
-            None => Self::of_words(words.into_iter().map(|(_, word)| word).collect(), has_command),
+        let has_command = !container.command().is_empty();
+        match shell_script(&words) {
+            Some(line) => Self::from_script(line, has_command),
+            None => Self::from_arguments(words.into_iter().map(|(_, word)| word).collect(), has_command),
         }
     }
 
-    fn of_line(line: Line, has_command: bool) -> Self {
+    fn from_script(line: Line, has_command: bool) -> Self {
         let script = shell::read(&line.text);
         let last = script.commands.len().saturating_sub(1);
         let has_background = script.commands.iter().any(|command| command.end == End::Background);
         let program = |(index, command): (usize, &Command)| {
-            let found = program(&command.words)?;
+            let program = parse_program(&command.words)?;
             let is_last = index == last && command.end == End::Line;
             // The last words are the arguments.
-            let word = command.words.len().checked_sub(found.arguments.len() + 1)?;
+            let word = command.words.len().checked_sub(program.arguments.len() + 1)?;
             let behind = command.places.get(word)?.end;
-            Some(Program { is_last, range: command.range.clone(), behind, ..found.apart() })
+            Some(Program { is_last, range: command.range.clone(), behind, ..program.split_arguments() })
         };
         let programs = script.commands.iter().enumerate().filter_map(program).collect();
         let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle(&command.words));
@@ -126,7 +127,7 @@ impl Start {
     }
 
     /// Adds the program that the entrypoint of official images starts for its first argument.
-    pub(super) fn through_entrypoint(&mut self) {
+    pub(super) fn apply_entrypoint(&mut self) {
         let Some((first, rest)) = self.entrypoint_words.split_first() else { return };
         let script = match first.as_str() {
             "nameserver" => "mqnamesrv",
@@ -135,11 +136,17 @@ impl Start {
             _ => return,
         };
         let words: Vec<String> = [script.to_owned()].into_iter().chain(rest.iter().cloned()).collect();
-        self.programs = program(&words).map(|found| Program { is_last: true, ..found.apart() }).into_iter().collect();
+        self.programs = parse_program(&words)
+            .map(|program| Program { is_last: true, ..program.split_arguments() })
+            .into_iter()
+            .collect();
     }
 
-    fn of_words(words: Vec<String>, has_command: bool) -> Self {
-        let programs = program(&words).map(|found| Program { is_last: true, ..found.apart() }).into_iter().collect();
+    fn from_arguments(words: Vec<String>, has_command: bool) -> Self {
+        let programs = parse_program(&words)
+            .map(|program| Program { is_last: true, ..program.split_arguments() })
+            .into_iter()
+            .collect();
         let is_idle = is_idle(&words);
         let entrypoint_words = if has_command { Vec::new() } else { words };
         Self { programs, line: None, has_command, entrypoint_words, is_idle }
@@ -147,8 +154,8 @@ impl Start {
 }
 
 impl Program {
-    /// Takes its arguments apart as the scripts of RocketMQ do.
-    fn apart(self) -> Self {
+    /// Splits its arguments at whitespace, as RocketMQ's start scripts do.
+    fn split_arguments(self) -> Self {
         if self.call != Call::Script {
             return self;
         }
@@ -170,7 +177,7 @@ impl Program {
         None
     }
 
-    /// Returns the path of the config file that it is told to read.
+    /// Returns the config file path from its arguments.
     pub fn config_path(&self) -> Option<&str> {
         match self.role {
             Role::Proxy => self.option(&["-pc", "--proxyConfigPath"]),
@@ -186,11 +193,11 @@ impl Program {
     }
 }
 
-/// Returns the words that `$@` without quotes makes of one argument: the scripts of RocketMQ end in it.
+/// Splits an argument as an unquoted `$@` does. RocketMQ's start scripts pass their arguments that way.
 pub fn unquoted(argument: &str) -> Vec<String> {
-    // What a shell puts in for `$(…)` is not known, so that stays whole.
+    // The result of `$(…)` is unknown, so it is not split.
     let mut depth = 0_usize;
-    let is_between = |character: char| {
+    let is_separator = |character: char| {
         match character {
             '(' => depth += 1,
             ')' => depth = depth.saturating_sub(1),
@@ -198,32 +205,32 @@ pub fn unquoted(argument: &str) -> Vec<String> {
         }
         depth == 0 && matches!(character, ' ' | '\t' | '\n')
     };
-    argument.split(is_between).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    argument.split(is_separator).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
-/// Returns the texts of the command that runs in a container before it is stopped.
+/// Returns the command of a container's `preStop` hook.
 pub fn hook(container: &Node) -> impl Iterator<Item = &str> {
-    let command = FieldPath::from(["lifecycle", "preStop", "exec"]);
-    container.at(&command).into_iter().flat_map(|exec| exec.items("command")).filter_map(Node::as_str)
+    let exec = Container::new(container).pre_stop().and_then(|hook| hook.get("exec"));
+    exec.into_iter().flat_map(|exec| exec.items("command")).filter_map(Node::as_str)
 }
 
-/// Returns true when that command stops Java: then it does not matter that its shell ignores SIGTERM.
+/// Returns true if the `preStop` hook stops the JVM, so that the shell need not forward SIGTERM.
 pub fn calls_for_stop(container: &Node) -> bool {
     hook(container).any(|word| word.contains("mqshutdown") || word.contains("kill"))
 }
 
-/// Returns the last part of a path.
-fn base(word: &str) -> &str {
+/// Returns the last segment of a path.
+fn basename(word: &str) -> &str {
     word.rsplit('/').next().unwrap_or(word)
 }
 
-/// Returns true for a shell, whatever its path is.
+/// Returns true for the name or path of a shell.
 pub fn is_shell(word: &str) -> bool {
-    SHELLS.contains(&base(word))
+    SHELLS.contains(&basename(word))
 }
 
-/// Returns the text of `sh -c TEXT`, however its options are put together: `-ec`, `-e -c`.
-fn line(words: &[(FieldPath, String)]) -> Option<Line> {
+/// Returns the script of `sh -c SCRIPT`. The options may be combined or separate: `-ec`, `-e -c`.
+fn shell_script(words: &[(FieldPath, String)]) -> Option<Line> {
     let (first, rest) = words.split_first()?;
     if !is_shell(&first.1) {
         return None;
@@ -238,7 +245,7 @@ fn line(words: &[(FieldPath, String)]) -> Option<Line> {
 }
 
 fn is_idle(words: &[String]) -> bool {
-    words.iter().find(|word| *word != "exec").is_some_and(|word| matches!(base(word), "sleep" | "tail"))
+    words.iter().find(|word| *word != "exec").is_some_and(|word| matches!(basename(word), "sleep" | "tail"))
 }
 
 fn is_assignment(word: &str) -> bool {
@@ -246,21 +253,21 @@ fn is_assignment(word: &str) -> bool {
     name.is_some_and(|name| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_'))
 }
 
-fn find(table: &[(&str, Role)], word: &str) -> Option<Role> {
-    table.iter().find(|(known, _)| *known == word).map(|(_, role)| *role)
+fn lookup_role(table: &[(&str, Role)], word: &str) -> Option<Role> {
+    table.iter().find(|(name, _)| *name == word).map(|(_, role)| *role)
 }
 
-fn program(words: &[String]) -> Option<Program> {
-    let is_in_front = |word: &&String| {
-        let is_known = is_shell(word) || WRAPPERS.contains(&base(word)) || KEYWORDS.contains(&word.as_str());
+fn parse_program(words: &[String]) -> Option<Program> {
+    let is_prefix = |word: &&String| {
+        let is_known = is_shell(word) || WRAPPERS.contains(&basename(word)) || KEYWORDS.contains(&word.as_str());
         is_known || is_assignment(word) || word.starts_with('-')
     };
-    let front = words.iter().take_while(is_in_front).count();
-    let (before, rest) = words.split_at_checked(front)?;
-    let (first, behind) = rest.split_first()?;
-    let is_wrapped = before.iter().any(|word| WRAPPERS.contains(&base(word)));
+    let prefix_len = words.iter().take_while(is_prefix).count();
+    let (before, rest) = words.split_at_checked(prefix_len)?;
+    let (first, after) = rest.split_first()?;
+    let is_wrapped = before.iter().any(|word| WRAPPERS.contains(&basename(word)));
     let is_exec = before.iter().any(|word| word == "exec");
-    let found = |role, word: &str, before: &[String], arguments: &[String], call| Program {
+    let build = |role, word: &str, before: &[String], arguments: &[String], call| Program {
         role,
         word: word.to_owned(),
         before: before.to_vec(),
@@ -272,23 +279,23 @@ fn program(words: &[String]) -> Option<Program> {
         behind: 0,
         has_assignments: before.iter().any(|word| is_assignment(word)),
     };
-    if let Some(role) = find(&SCRIPTS, base(first)) {
-        return Some(found(role, base(first), &[], behind, Call::Script));
+    if let Some(role) = lookup_role(&SCRIPTS, basename(first)) {
+        return Some(build(role, basename(first), &[], after, Call::Script));
     }
-    let is_java = base(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
-    let is_runner = matches!(base(first), "runserver.sh" | "runbroker.sh");
+    let is_java = basename(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
+    let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
     let call = if is_java { Call::Java } else { Call::Script };
-    let mut class = behind.iter().enumerate().filter(|_| is_java || is_runner);
-    let (index, role, word) = class.find_map(|(index, word)| Some((index, main(word)?, word)))?;
+    let mut class = after.iter().enumerate().filter(|_| is_java || is_runner);
+    let (index, role, word) = class.find_map(|(index, word)| Some((index, role_of_main(word)?, word)))?;
     let (java, arguments) = rest.split_at_checked(index + 1)?;
-    Some(found(role, word, java, arguments.get(1..)?, call))
+    Some(build(role, word, java, arguments.get(1..)?, call))
 }
 
-/// Returns what a main class or a jar runs.
-fn main(word: &str) -> Option<Role> {
+/// Returns the role of a main class or a jar.
+fn role_of_main(word: &str) -> Option<Role> {
     let is_jar =
-        |(name, _): &&(&str, Role)| base(word).starts_with(name) && word.to_ascii_lowercase().ends_with(".jar");
-    find(&CLASSES, word).or_else(|| JARS.iter().find(is_jar).map(|(_, role)| *role))
+        |(name, _): &&(&str, Role)| basename(word).starts_with(name) && word.to_ascii_lowercase().ends_with(".jar");
+    lookup_role(&CLASSES, word).or_else(|| JARS.iter().find(is_jar).map(|(_, role)| *role))
 }
 
 #[cfg(test)]
@@ -299,17 +306,17 @@ mod tests {
         Start::of(&serde_json::from_str(json).unwrap(), str::to_owned)
     }
 
-    fn shown(start: &Start) -> Vec<String> {
+    fn summaries(start: &Start) -> Vec<String> {
         let flags = |program: &Program| {
             let marks = [(program.is_exec, " exec"), (program.is_last, " last")];
             marks.iter().filter(|(is_set, _)| *is_set).map(|(_, mark)| *mark).collect::<String>()
         };
-        let one = |program: &Program| format!("{:?} {:?}{}", program.role, program.call, flags(program));
-        start.programs.iter().map(one).collect()
+        let summary = |program: &Program| format!("{:?} {:?}{}", program.role, program.call, flags(program));
+        start.programs.iter().map(summary).collect()
     }
 
     #[test]
-    fn programs_are_found_however_they_are_started() {
+    fn programs_are_found_in_every_start_form() {
         for (json, want) in [
             (r#"{"command": ["sh", "mqnamesrv"]}"#, &["NameServer Script last"][..]),
             (r#"{"command": ["./mqbroker", "-c", "/a"]}"#, &["Broker Script last"]),
@@ -338,12 +345,12 @@ mod tests {
             (r#"{"args": ["broker"]}"#, &[]),
             ("{}", &[]),
         ] {
-            assert_eq!(shown(&start(json)), want, "{json}");
+            assert_eq!(summaries(&start(json)), want, "{json}");
         }
     }
 
     #[test]
-    fn config_files_are_those_of_the_options() {
+    fn config_path_comes_from_the_options() {
         for (command, want) in [
             ("mqbroker -n a:9876 -c /etc/b.conf", Some("/etc/b.conf")),
             ("mqbroker --configFile=/etc/b.conf", Some("/etc/b.conf")),
@@ -352,12 +359,12 @@ mod tests {
             ("mqbroker -c", None),
         ] {
             let words: Vec<String> = command.split(' ').map(str::to_owned).collect();
-            assert_eq!(program(&words).unwrap().config_path(), want, "{command}");
+            assert_eq!(parse_program(&words).unwrap().config_path(), want, "{command}");
         }
     }
 
     #[test]
-    fn arguments_of_scripts_are_taken_apart_and_those_of_java_are_not() {
+    fn script_arguments_are_split_and_java_arguments_are_not() {
         for (json, want) in [
             (
                 r#"{"command": ["sh", "mqbroker", "-n a:9876", "", " -c  /b.conf"]}"#,
@@ -374,8 +381,8 @@ mod tests {
     }
 
     #[test]
-    fn entrypoints_keep_their_words() {
-        let found = start(r#"{"args": ["broker", "-c", "x"]}"#);
-        assert_eq!((found.has_command, found.entrypoint_words.len()), (false, 3));
+    fn entrypoint_arguments_are_kept() {
+        let parsed = start(r#"{"args": ["broker", "-c", "x"]}"#);
+        assert_eq!((parsed.has_command, parsed.entrypoint_words.len()), (false, 3));
     }
 }

@@ -1,11 +1,10 @@
-//! What is found in manifests, shown as a few lines.
+//! Tests of discovery on small manifests.
 
 use super::{Config, Finder, Found, Part};
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 
-/// Recognises a stream.
-fn found(stream: &str) -> Found {
+fn discover(stream: &str) -> Found {
     let source = Sources::new().add("a.yaml", stream);
     let documents = documents::split(source, stream).unwrap();
     let mut finder = Finder::default();
@@ -16,13 +15,13 @@ fn found(stream: &str) -> Found {
     finder.finish(&mut |number| documents.get(number)?.read().ok())
 }
 
-fn shown(found: &Found, part: &Part) -> String {
-    let workload = found.workload(part).unwrap();
-    let signs: Vec<&str> = part.evidence.iter().map(|sign| sign.sign.word()).collect();
-    format!("{} {}: {}", part.role.word(), workload.identity, signs.join(", "))
+fn summary(inventory: &Found, component: &Part) -> String {
+    let workload = inventory.workload(component).unwrap();
+    let kinds: Vec<&str> = component.evidence.iter().map(|evidence| evidence.sign.word()).collect();
+    format!("{} {}: {}", component.role.word(), workload.identity, kinds.join(", "))
 }
 
-/// A Deployment of one container, given as YAML in brackets.
+/// Returns a Deployment with one container, which is given in YAML flow style.
 fn deployment(container: &str) -> String {
     let labels = "{app: a}";
     format!(
@@ -44,7 +43,7 @@ data:
 ";
 
 #[test]
-fn parts_are_found_by_what_they_run_and_not_by_a_name() {
+fn components_are_identified_by_what_they_run_not_by_name() {
     let mounted = "volumeMounts: [{name: config, mountPath: /etc/mq}]";
     for (container, want) in [
         ("{name: a, image: 'x/y:1', command: [sh, mqbroker]}".to_owned(), &["broker Deployment mq/a: command"][..]),
@@ -82,9 +81,9 @@ fn parts_are_found_by_what_they_run_and_not_by_a_name() {
         ("{name: a, image: apache/rocketmq, command: [/start.sh]}".to_owned(), &["unsure Deployment mq/a"]),
         ("{name: a, image: apache/rocketmq, command: [sleep, infinity]}".to_owned(), &[]),
     ] {
-        let found = found(&(deployment(&container) + BROKER_CONF));
-        let mut lines: Vec<String> = found.parts.iter().map(|part| shown(&found, part)).collect();
-        lines.extend(found.unsure.iter().map(|unsure| format!("unsure {}", unsure.identity)));
+        let inventory = discover(&(deployment(&container) + BROKER_CONF));
+        let mut lines: Vec<String> = inventory.parts.iter().map(|component| summary(&inventory, component)).collect();
+        lines.extend(inventory.unsure.iter().map(|unsure| format!("unsure {}", unsure.identity)));
         for line in &mut lines {
             *line = line.replace("port, config", "config, port");
         }
@@ -106,24 +105,24 @@ fn a_sidecar_is_not_a_second_broker() {
         (by_config, "name: metrics, image: corp/mq-exporter"),
     ] {
         let containers = format!("{{name: broker, {broker}, {mounted}}}\n      - {{{sidecar}, {mounted}}}");
-        let found = found(&(deployment(&containers) + BROKER_CONF));
-        let brokers = found.parts.iter().filter(|part| part.role == super::Role::Broker);
-        let names: Vec<&str> = brokers.map(|part| part.container.as_ref().unwrap().name.as_str()).collect();
+        let inventory = discover(&(deployment(&containers) + BROKER_CONF));
+        let brokers = inventory.parts.iter().filter(|component| component.role == super::Role::Broker);
+        let names: Vec<&str> = brokers.map(|component| component.container.as_ref().unwrap().name.as_str()).collect();
         assert_eq!(names, ["broker"], "{containers}");
     }
 }
 
 #[test]
-fn passing_pods_and_strangers_are_no_parts() {
+fn jobs_are_skipped_and_custom_resources_are_found() {
     let job = "apiVersion: batch/v1\nkind: Job\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, \
                image: apache/rocketmq, command: [sh, mqbroker]}]}}}\n";
-    assert!(found(job).parts.is_empty());
+    assert!(discover(job).parts.is_empty());
     let custom = "apiVersion: apps.kruise.io/v1beta1\nkind: StatefulSet\nmetadata: {name: a}\nspec: {template: {spec: \
                   {containers: [{name: a, command: [sh, mqbroker]}]}}}\n";
-    assert_eq!(found(custom).parts.len(), 1);
+    assert_eq!(discover(custom).parts.len(), 1);
     let operator = "apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: {name: b}\nspec: {size: 2}\n";
-    let operator = found(operator);
-    assert_eq!(shown(&operator, &operator.parts[0]), "broker Broker b: resource");
+    let operator = discover(operator);
+    assert_eq!(summary(&operator, &operator.parts[0]), "broker Broker b: resource");
 }
 
 #[test]
@@ -146,11 +145,11 @@ fn config_files_are_those_that_the_command_names() {
         (format!("{{command: [sh, -c, 'cd ../conf; ../bin/mqbroker -c a.conf'], {mount}}}"),
          Err("its path depends on the working directory")),
     ] {
-        let found = found(&(deployment(&container) + BROKER_CONF));
-        let part = &found.parts[0];
-        let told = found.common_setting(part, "listenPort");
-        let got = match &part.config {
-            Config::Files(_) => Ok(told.as_deref().unwrap_or_default()),
+        let inventory = discover(&(deployment(&container) + BROKER_CONF));
+        let component = &inventory.parts[0];
+        let port = inventory.common_setting(component, "listenPort");
+        let got = match &component.config {
+            Config::Files(_) => Ok(port.as_deref().unwrap_or_default()),
             Config::None => Err("none"),
             Config::Unknown(why) => Err(why.as_str()),
         };
@@ -165,20 +164,23 @@ fn each_pod_of_a_stateful_set_can_have_a_file_of_its_own() {
         /etc/mq/$(POD).conf]\n        env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]\n        volumeMounts: \
         [{name: config, mountPath: /etc/mq}]\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {b-0.conf: \
         'listenPort=1', b-1.conf: 'listenPort=2'}\n";
-    let found = found(stream);
-    let part = &found.parts[0];
-    assert_eq!(found.pod_setting(part, 1, "listenPort").as_deref(), Some("2"));
-    assert_eq!(found.common_setting(part, "listenPort"), None);
-    let ports: Vec<u16> = found.listens(part, 1).unwrap().iter().map(|(_, port)| *port).collect();
+    let inventory = discover(stream);
+    let component = &inventory.parts[0];
+    assert_eq!(inventory.pod_setting(component, 1, "listenPort").as_deref(), Some("2"));
+    assert_eq!(inventory.common_setting(component, "listenPort"), None);
+    let ports: Vec<u16> = inventory.listens(component, 1).unwrap().iter().map(|(_, port)| *port).collect();
     assert_eq!(ports, [2, 3], "no VIP port below 3");
-    assert_eq!(found.listens(part, 2), None, "there is no such Pod");
+    assert_eq!(inventory.listens(component, 2), None, "there is no such Pod");
 }
 
 #[test]
-fn signs_know_their_place() {
+fn evidence_has_a_location() {
     let text = deployment("{name: a, image: apache/rocketmq, args: [broker]}");
-    let found = found(&text);
-    let places: Vec<&str> =
-        found.parts[0].evidence.iter().map(|sign| text.get(sign.location.unwrap().span.range()).unwrap()).collect();
-    assert_eq!(places, ["apache/rocketmq", "[broker]"]);
+    let inventory = discover(&text);
+    let excerpts: Vec<&str> = inventory.parts[0]
+        .evidence
+        .iter()
+        .map(|evidence| text.get(evidence.location.unwrap().span.range()).unwrap())
+        .collect();
+    assert_eq!(excerpts, ["apache/rocketmq", "[broker]"]);
 }

@@ -1,19 +1,20 @@
-//! Environment variables of a container, and the words that refer to them.
+//! The environment variables of a container, and the expansion of references to them.
 
 use std::collections::BTreeMap;
 
 use super::volume::POD;
+use crate::k8s::view::Container;
 use crate::yaml::Node;
 
-/// The values that a manifest tells; [`POD`] stands in them for the name of the Pod.
+/// The variable values that a manifest determines. [`POD`] in a value is a placeholder for the Pod name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variables(BTreeMap<String, String>);
 
 impl Variables {
-    /// Reads the `env` of a container; later entries refer to earlier ones.
+    /// Reads the `env` of a container. Later entries can refer to earlier ones.
     pub fn of(container: &Node) -> Self {
         let mut variables = Self::default();
-        for entry in container.items("env") {
+        for entry in Container::new(container).env() {
             let Some(name) = entry.get("name").and_then(Node::as_str) else { continue };
             let text = entry.get("value").and_then(Node::as_str).map(|text| variables.expanded(text));
             match text.or_else(|| is_pod_name(entry).then(|| POD.to_string())) {
@@ -29,16 +30,16 @@ impl Variables {
         self.0.get(name).map(String::as_str)
     }
 
-    /// Returns what a variable sets of a config key: `BROKER_ID` and `ROCKETMQ_CONF_brokerId` stand for `brokerId`.
+    /// Returns the value that a variable gives a config key: `BROKER_ID` and `ROCKETMQ_CONF_brokerId` both set
+    /// `brokerId`.
     pub fn setting(&self, key: &str) -> Option<&str> {
-        let letters =
-            |text: &str| text.chars().filter(|letter| *letter != '_').collect::<String>().to_ascii_lowercase();
-        let key = letters(key);
-        let is_its = |name: &str| {
-            let rest = letters(name);
-            rest.strip_suffix(&key).is_some_and(|front| front.is_empty() || front.starts_with("rocketmq"))
+        let normalize = |text: &str| text.chars().filter(|ch| *ch != '_').collect::<String>().to_ascii_lowercase();
+        let key = normalize(key);
+        let sets_key = |name: &str| {
+            let rest = normalize(name);
+            rest.strip_suffix(&key).is_some_and(|prefix| prefix.is_empty() || prefix.starts_with("rocketmq"))
         };
-        self.0.iter().find(|(name, _)| is_its(name)).map(|(_, value)| value.as_str())
+        self.0.iter().find(|(name, _)| sets_key(name)).map(|(_, value)| value.as_str())
     }
 
     /// Adds a variable that the image or the kubelet sets, unless the container sets it itself.
@@ -46,39 +47,46 @@ impl Variables {
         self.0.entry(name.to_owned()).or_insert_with(|| value.into());
     }
 
-    /// Replaces `$(NAME)` as the kubelet does: a name that it does not know stays, `$$` is a dollar.
+    /// Expands `$(NAME)` as the kubelet does: an unknown name is left unchanged, and `$$` is an escaped dollar sign.
     pub fn expanded(&self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         while let Some((before, after)) = rest.split_once('$') {
             out.push_str(before);
             let name = after.strip_prefix('(').and_then(|inside| inside.split_once(')'));
-            let known = name.and_then(|(name, behind)| Some((self.get(name)?, behind)));
-            let (value, behind) = known.unwrap_or_else(|| ("$", after.strip_prefix('$').unwrap_or(after)));
+            let resolved = name.and_then(|(name, remainder)| Some((self.get(name)?, remainder)));
+            let (value, remainder) = resolved.unwrap_or_else(|| ("$", after.strip_prefix('$').unwrap_or(after)));
             out.push_str(value);
-            rest = behind;
+            rest = remainder;
         }
         out + rest
     }
 
-    /// Replaces `$NAME` and `${NAME}` as a shell does; nothing when something else with a dollar stands there.
+    /// Expands `$NAME` and `${NAME}` as a shell does. Returns `None` for an unknown variable or any other substitution.
     pub fn in_shell(&self, text: &str) -> Option<String> {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         while let Some((before, after)) = rest.split_once('$') {
             out.push_str(before);
-            let (name, behind) = match after.strip_prefix('{') {
+            let (name, remainder) = match after.strip_prefix('{') {
                 Some(inside) => inside.split_once('}')?,
-                None => after.split_at(after.find(|found| !is_name(found)).unwrap_or(after.len())),
+                None => after.split_at(after.find(|ch| !is_name_char(ch)).unwrap_or(after.len())),
             };
             out.push_str(self.get(name)?);
-            rest = behind;
+            rest = remainder;
         }
         (!rest.contains('`')).then(|| out + rest)
     }
 }
 
-fn is_name(character: char) -> bool {
+/// Returns the strings of a container that can contain JVM options: its command, arguments and `env` values.
+pub fn texts(container: &Node) -> impl Iterator<Item = &str> {
+    let container = Container::new(container);
+    let values = container.env().iter().filter_map(|entry| entry.get("value"));
+    container.command_line().chain(values).filter_map(Node::as_str)
+}
+
+fn is_name_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || character == '_'
 }
 
@@ -92,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn references_are_those_of_kubelet_and_shell() {
+    fn references_expand_as_in_the_kubelet_and_in_a_shell() {
         let container: Node = serde_json::from_str(
             r#"{"env": [
                 {"name": "DIR", "value": "/etc/mq"},

@@ -1,11 +1,12 @@
-//! What is mounted where in a container.
+//! Volumes and mounts, and the resolution of container paths to them.
 
 use crate::cluster::Fact;
 use crate::diagnostic::source::Location;
 use crate::k8s::Quantity;
+use crate::k8s::view::{Container, PodSpec};
 use crate::yaml::{Mapping, Node};
 
-/// Stands for the name of the Pod in a text that each Pod of a workload completes for itself.
+/// A placeholder for the Pod name, in strings that differ for each Pod of a workload.
 pub const POD: char = '\u{e000}';
 
 /// A volume of a Pod.
@@ -17,11 +18,11 @@ pub struct Volume {
     pub source: VolumeSource,
     /// The limit of an `emptyDir`, in bytes.
     pub size_limit: Option<Fact<u64>>,
-    /// What its claim asks for, in bytes.
+    /// The storage request of its PVC, in bytes.
     pub claim_size: Option<Fact<u64>>,
-    /// What names a disk or a share outside of Kubernetes: its server and path, or its id.
+    /// The identity of external storage: its server and path, or its volume ID.
     pub address: String,
-    /// Where it stands.
+    /// The location of its definition.
     pub location: Option<Location>,
 }
 
@@ -30,43 +31,43 @@ pub struct Volume {
 pub enum VolumeSource {
     /// `ConfigMaps`: several in a projected volume.
     ConfigMaps(Vec<ConfigMapSource>),
-    /// A claim that outlives the Pod; without a name the StatefulSet makes one for each Pod.
+    /// A PVC, by name; `None` for a `volumeClaimTemplates` entry, which gives each Pod its own.
     Claim(Option<String>),
-    /// A folder that goes with the Pod: an `emptyDir`, a generic ephemeral volume, an inline one of a CSI driver.
+    /// Storage that is deleted with the Pod: an `emptyDir`, a generic ephemeral volume or an inline CSI volume.
     EmptyDir,
-    /// A folder of the node.
+    /// A directory on the node.
     HostPath(String),
-    /// A disk or a share by its address: NFS, iSCSI.
+    /// External storage that the Pod spec addresses directly, such as NFS or iSCSI.
     Remote,
-    /// Files that Kubernetes makes: a Secret, the downward API.
+    /// Read-only files from Kubernetes: a Secret, the downward API or an image.
     Other,
 }
 
-/// A `ConfigMap` as a volume holds it.
+/// A volume's reference to a `ConfigMap`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConfigMapSource {
     /// Its name.
     pub name: String,
-    /// The keys with the files that they become; without any, each key is a file of its name.
+    /// Pairs of key and file path. If empty, every key becomes a file of the same name.
     pub items: Vec<(String, String)>,
 }
 
-/// A volume in a container.
+/// A volume mount of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
-    /// The volume.
+    /// The name of the volume.
     pub volume: String,
-    /// The folder or file in the container.
+    /// The absolute `mountPath`.
     pub path: String,
-    /// The only part of the volume that is mounted; [`POD`] stands in it for the name of the Pod.
+    /// The `subPath`, or the expanded `subPathExpr`, in which [`POD`] is a placeholder for the Pod name.
     pub sub_path: Option<String>,
-    /// True when nobody may write to it here.
+    /// True for a `readOnly` mount.
     pub is_read_only: bool,
-    /// Where it stands.
+    /// The location of its definition.
     pub location: Option<Location>,
 }
 
-/// The file behind a path.
+/// The source of the file at a container path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mounted<'a> {
     /// A file of one of these `ConfigMaps`, by its path in the volume.
@@ -95,7 +96,7 @@ impl Volume {
 }
 
 impl ConfigMapSource {
-    fn of(node: &Node) -> Option<Self> {
+    fn from_node(node: &Node) -> Option<Self> {
         let items = node.items("items");
         let item = |item: &Node| {
             let text = |key| item.get(key).and_then(Node::as_str).map(str::to_owned);
@@ -111,38 +112,38 @@ impl ConfigMapSource {
         if self.items.is_empty() { Some(path) } else { item }
     }
 
-    /// Returns the keys whose files a mount shows; nothing when it can be each of them.
+    /// Returns the keys that a mount exposes; `None` if it may expose all of them.
     pub fn shown<'a>(&'a self, mount: &'a Mount) -> Option<Vec<&'a str>> {
-        // Which part a variable names is another for each Pod, or not known.
-        let part = mount.sub_path.as_deref().filter(|part| !part.contains([POD, '$'])).unwrap_or_default();
+        // A subpath with a variable differs for each Pod, or is unknown.
+        let sub_path = mount.sub_path.as_deref().filter(|sub_path| !sub_path.contains([POD, '$'])).unwrap_or_default();
         if self.items.is_empty() {
-            return (!part.is_empty()).then(|| vec![part]);
+            return (!sub_path.is_empty()).then(|| vec![sub_path]);
         }
-        let items = self.items.iter().filter(|(_, file)| part.is_empty() || below(part, file).is_some());
+        let items = self.items.iter().filter(|(_, file)| sub_path.is_empty() || below(sub_path, file).is_some());
         Some(items.map(|(key, _)| key.as_str()).collect())
     }
 }
 
-/// Returns the volumes of a Pod, with those for which a StatefulSet makes claims.
-pub(super) fn volumes(object: &Node, pod: &Node) -> Vec<Volume> {
+/// Returns the volumes of a Pod, including those from the `volumeClaimTemplates` of a StatefulSet.
+pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
     let templates = object.get("spec").map_or(&[][..], |spec| spec.items("volumeClaimTemplates"));
     let claims = templates.iter().filter_map(|claim| {
         let name = claim.get("metadata")?.get("name")?.as_str()?.to_owned();
-        let (source, claim_size) = (VolumeSource::Claim(None), claim.get("spec").and_then(claimed));
+        let (source, claim_size) = (VolumeSource::Claim(None), claim.get("spec").and_then(requested_size));
         Some(Volume { name, source, size_limit: None, claim_size, address: String::new(), location: claim.location })
     });
-    let own = pod.items("volumes").iter().filter_map(|volume| {
+    let in_spec = pod.volumes().iter().filter_map(|volume| {
         let name = volume.get("name")?.as_str()?.to_owned();
         let (source, size_limit) = (source(volume), size(volume, &["emptyDir", "sizeLimit"]));
         let address = if source == VolumeSource::Remote { address(volume) } else { String::new() };
         Some(Volume { name, source, size_limit, claim_size: None, address, location: volume.location })
     });
-    // The API server lets a claim template win over a volume of the same name.
-    claims.chain(own).collect()
+    // Kubernetes prefers a claim template to a volume of the same name.
+    claims.chain(in_spec).collect()
 }
 
-/// Returns what a claim asks for.
-pub(super) fn claimed(spec: &Node) -> Option<Fact<u64>> {
+/// Returns the storage request in a PVC spec.
+pub(super) fn requested_size(spec: &Node) -> Option<Fact<u64>> {
     size(spec, &["resources", "requests", "storage"])
 }
 
@@ -155,11 +156,11 @@ fn size(node: &Node, path: &[&str]) -> Option<Fact<u64>> {
 fn source(volume: &Node) -> VolumeSource {
     let text = |node: &Node, key: &str| node.get(key).and_then(Node::as_str).map(str::to_owned);
     if let Some(map) = volume.get("configMap") {
-        return VolumeSource::ConfigMaps(ConfigMapSource::of(map).into_iter().collect());
+        return VolumeSource::ConfigMaps(ConfigMapSource::from_node(map).into_iter().collect());
     }
     if let Some(projected) = volume.get("projected") {
         let sources = projected.items("sources");
-        let maps = sources.iter().filter_map(|source| ConfigMapSource::of(source.get("configMap")?));
+        let maps = sources.iter().filter_map(|source| ConfigMapSource::from_node(source.get("configMap")?));
         return VolumeSource::ConfigMaps(maps.collect());
     }
     if let Some(claim) = volume.get("persistentVolumeClaim") {
@@ -168,20 +169,20 @@ fn source(volume: &Node) -> VolumeSource {
     if let Some(path) = volume.get("hostPath") {
         return VolumeSource::HostPath(text(path, "path").unwrap_or_default());
     }
-    let is = |names: &[&str]| names.iter().any(|name| volume.get(name).is_some());
-    if is(&["secret", "downwardAPI", "image"]) {
+    let has_any = |names: &[&str]| names.iter().any(|name| volume.get(name).is_some());
+    if has_any(&["secret", "downwardAPI", "image"]) {
         return VolumeSource::Other;
     }
     // A volume that names no source is an emptyDir.
     let is_bare = volume.as_mapping().is_some_and(|fields| fields.iter().count() == 1);
-    if is_bare || is(&["emptyDir", "ephemeral", "csi", "gitRepo"]) {
+    if is_bare || has_any(&["emptyDir", "ephemeral", "csi", "gitRepo"]) {
         VolumeSource::EmptyDir
     } else {
         VolumeSource::Remote
     }
 }
 
-/// Other fields do not count: the API server fills some in.
+/// Joins the fields that identify external storage. Other fields are ignored, because the API server defaults some.
 fn address(volume: &Node) -> String {
     const FIELDS: [&str; 10] =
         ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
@@ -190,15 +191,15 @@ fn address(volume: &Node) -> String {
     words.map(|word| word + "/").collect()
 }
 
-/// Returns what is mounted in a container.
+/// Returns the mounts of a container. `expanded` substitutes the variable references in a `subPathExpr`.
 pub fn mounts(container: &Node, expanded: impl Fn(&str) -> String) -> Vec<Mount> {
-    let mounts = container.items("volumeMounts");
+    let mounts = Container::new(container).volume_mounts();
     let mount = |mount: &Node| {
         let text = |key: &str| mount.get(key).and_then(Node::as_str);
         let sub_path = text("subPath").map(str::to_owned).or_else(|| text("subPathExpr").map(&expanded));
         Some(Mount {
             volume: text("name")?.to_owned(),
-            // The kubelet takes a relative path from the root.
+            // The kubelet resolves a relative path against the root.
             path: absolute(text("mountPath")?, Some(""))?,
             sub_path: sub_path.map(|path| trimmed(&path).to_owned()).filter(|path| !path.is_empty()),
             is_read_only: mount.get("readOnly").is_some_and(|flag| flag.value == true.into()),
@@ -212,54 +213,54 @@ fn trimmed(path: &str) -> &str {
     if path == "/" { path } else { path.trim_end_matches('/') }
 }
 
-/// Returns the mount that holds a path: the one with the longest path above it.
+/// Returns the mount that contains a path: the one with the longest matching prefix.
 pub fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
-    let holds = |mount: &&Mount| below(&mount.path, path).is_some();
-    mounts.iter().filter(holds).max_by_key(|mount| mount.path.len())
+    let contains_path = |mount: &&Mount| below(&mount.path, path).is_some();
+    mounts.iter().filter(contains_path).max_by_key(|mount| mount.path.len())
 }
 
-/// Returns the rest of a path below a folder; empty for the folder itself.
-pub(super) fn below<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
-    let rest = path.strip_prefix(folder.trim_end_matches('/'))?;
+/// Returns a path relative to a directory that contains it; empty for the directory itself.
+pub(super) fn below<'a>(directory: &str, path: &'a str) -> Option<&'a str> {
+    let rest = path.strip_prefix(directory.trim_end_matches('/'))?;
     if rest.is_empty() { Some(rest) } else { rest.strip_prefix('/') }
 }
 
-/// Returns the file behind an absolute path in a container.
+/// Returns the source of the file at an absolute container path.
 pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> Mounted<'a> {
     let Some(mount) = mount_of(mounts, path) else { return Mounted::Image };
     let Some(volume) = volumes.iter().find(|volume| volume.name == mount.volume) else { return Mounted::Image };
     let rest = below(&mount.path, path).unwrap_or_default();
-    let parts = [mount.sub_path.as_deref().unwrap_or_default(), rest];
-    let in_volume: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+    let segments = [mount.sub_path.as_deref().unwrap_or_default(), rest];
+    let in_volume: Vec<&str> = segments.into_iter().filter(|segment| !segment.is_empty()).collect();
     match &volume.source {
         VolumeSource::ConfigMaps(maps) => Mounted::ConfigMaps(maps, in_volume.join("/")),
         _ => Mounted::Volume(volume),
     }
 }
 
-/// Returns a path from the root, without `.` and `..`; a relative one begins in the folder.
-pub fn absolute(path: &str, folder: Option<&str>) -> Option<String> {
-    let whole = if path.starts_with('/') { path.to_owned() } else { format!("{}/{path}", folder?) };
-    let mut parts: Vec<&str> = Vec::new();
-    for part in whole.split('/').filter(|part| !part.is_empty() && *part != ".") {
-        if part == ".." {
-            parts.pop();
+/// Returns a normalized absolute path. A relative path is resolved against `directory`, and needs it.
+pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
+    let joined = if path.starts_with('/') { path.to_owned() } else { format!("{}/{path}", directory?) };
+    let mut segments: Vec<&str> = Vec::new();
+    for segment in joined.split('/').filter(|segment| !segment.is_empty() && *segment != ".") {
+        if segment == ".." {
+            segments.pop();
         } else {
-            parts.push(part);
+            segments.push(segment);
         }
     }
-    Some(format!("/{}", parts.join("/")))
+    Some(format!("/{}", segments.join("/")))
 }
 
-/// Returns the folder after a command, which can be a `cd`.
-pub fn entered(folder: Option<String>, command: &[String]) -> Option<String> {
+/// Returns the working directory after a command, which may be a `cd`.
+pub fn entered(directory: Option<String>, command: &[String]) -> Option<String> {
     match command {
-        [first, to, ..] if first == "cd" => absolute(to, folder.as_deref()).filter(|folder| is_plain(folder)),
-        _ => folder,
+        [first, to, ..] if first == "cd" => absolute(to, directory.as_deref()).filter(|directory| is_plain(directory)),
+        _ => directory,
     }
 }
 
-/// Returns true for a path in which nothing has to be filled in.
+/// Returns true for a literal path, without variables or shell syntax.
 pub fn is_plain(path: &str) -> bool {
     path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte))
 }
@@ -269,13 +270,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mounts_show_the_keys_of_their_part() {
+    fn mounts_expose_the_keys_under_their_sub_path() {
         let items = |items: &[(&str, &str)]| {
             let items = items.iter().map(|(key, file)| ((*key).to_owned(), (*file).to_owned())).collect();
             ConfigMapSource { name: "a".to_owned(), items }
         };
         let (all, some) = (items(&[]), items(&[("k", "dir/k.conf"), ("l", "l.conf")]));
-        for (source, part, want) in [
+        for (source, sub_path, want) in [
             (&all, None, None),
             (&all, Some("a.conf"), Some(vec!["a.conf"])),
             (&all, Some("\u{e000}.conf"), None),
@@ -285,15 +286,19 @@ mod tests {
             (&some, Some("l.conf"), Some(vec!["l"])),
             (&some, Some("l"), Some(vec![])),
         ] {
-            let sub_path = part.map(str::to_owned);
-            let mount =
-                Mount { volume: String::new(), path: "/x".to_owned(), sub_path, is_read_only: false, location: None };
-            assert_eq!(source.shown(&mount), want, "{part:?}");
+            let mount = Mount {
+                volume: String::new(),
+                path: "/x".to_owned(),
+                sub_path: sub_path.map(str::to_owned),
+                is_read_only: false,
+                location: None,
+            };
+            assert_eq!(source.shown(&mount), want, "{sub_path:?}");
         }
     }
 
     #[test]
-    fn paths_lead_to_the_file_of_a_config_map() {
+    fn paths_resolve_to_config_map_files() {
         let pod: Node = serde_json::from_str(
             r#"{"volumes": [
                 {"name": "all", "configMap": {"name": "a"}},
@@ -311,7 +316,7 @@ mod tests {
                 {"name": "work", "mountPath": "/etc/all/work"}]}"#,
         )
         .unwrap();
-        let (volumes, mounts) = (volumes(&pod, &pod), mounts(&container, str::to_owned));
+        let (volumes, mounts) = (volumes(&pod, PodSpec::new(&pod)), mounts(&container, str::to_owned));
         for (path, want) in [
             ("/etc/all/x.conf", "a x.conf"),
             ("/opt/conf/broker.conf", "a one.conf"),
@@ -321,7 +326,7 @@ mod tests {
             ("/etc/all/work/z", "volume work"),
             ("/etc/allother/x", "image"),
         ] {
-            let found = match file_at(&volumes, &mounts, path) {
+            let actual = match file_at(&volumes, &mounts, path) {
                 Mounted::ConfigMaps(maps, file) => {
                     let map = maps.first().unwrap();
                     format!("{} {}", map.name, map.key(&file).unwrap_or("nothing"))
@@ -329,13 +334,13 @@ mod tests {
                 Mounted::Volume(volume) => format!("volume {}", volume.name),
                 Mounted::Image => "image".to_owned(),
             };
-            assert_eq!(found, want, "{path}");
+            assert_eq!(actual, want, "{path}");
         }
     }
 
     #[test]
-    fn paths_are_walked_from_the_root() {
-        for (path, folder, want) in [
+    fn paths_are_normalized() {
+        for (path, directory, want) in [
             ("/etc//mq/./a.conf", None, Some("/etc/mq/a.conf")),
             (
                 "../conf/broker.conf",
@@ -345,7 +350,7 @@ mod tests {
             ("a.conf", None, None),
             ("/../a", None, Some("/a")),
         ] {
-            assert_eq!(absolute(path, folder).as_deref(), want, "{path}");
+            assert_eq!(absolute(path, directory).as_deref(), want, "{path}");
         }
     }
 }

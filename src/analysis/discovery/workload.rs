@@ -1,123 +1,135 @@
-//! What makes Pods.
+//! Workloads: the objects that create Pods.
 
-use super::container::fact;
+use super::by_namespace::ByNamespace;
+use super::fact::fact;
 use super::labels::{self, Labels, Selector};
 use super::volume::{Mount, Volume};
-use super::{Operated, Place, operated, pinned};
+use super::{Operated, Place, operator, pinned};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::Sentence;
 use crate::diagnostic::source::Location;
 use crate::k8s::documents::{Identity, Object};
+use crate::k8s::view::{PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Mapping, Node, Value};
 
-/// A workload, or a single Pod, as far as its manifest tells.
+/// A workload or a bare Pod, as its manifest describes it.
 #[derive(Clone, Debug)]
 pub struct Workload {
-    /// Where it stands.
+    /// Its position in the input.
     pub place: Place,
-    /// What it is.
+    /// Its kind, namespace and name.
     pub identity: Identity,
-    /// Where its name stands.
+    /// The location of its name.
     pub location: Option<Location>,
-    /// The kind and the name of what has made it, for a live object.
+    /// The kind and name of its controlling owner, for a live object.
     pub owner: Option<(String, String)>,
-    /// The template that it came from, where Helm says.
+    /// The Helm template that it came from, if known.
     pub template: Option<String>,
-    /// How many Pods there are; nothing when the manifest leaves that open.
+    /// The number of Pods; `None` if the manifest does not specify it.
     pub replicas: Option<Fact<u32>>,
     /// The labels of its Pods.
     pub labels: Labels,
-    /// By what it knows its Pods.
+    /// Its `spec.selector`.
     pub selector: Option<Selector>,
-    /// The Service that gives the Pods of a StatefulSet their names.
+    /// The `serviceName` of a StatefulSet, which gives its Pods their DNS names.
     pub service_name: Option<Fact<String>>,
-    /// True when its Pods have the addresses of their nodes.
+    /// True if its Pods use the host network.
     pub is_on_host_network: bool,
-    /// True when its Pods ask the DNS of the Kubernetes cluster, and nothing says otherwise.
+    /// True if its Pods use the cluster DNS with the default `dnsPolicy` and no `dnsConfig`.
     pub has_cluster_dns: bool,
     /// The volumes of its Pods.
     pub volumes: Vec<Volume>,
-    /// The `ConfigMaps` whose keys are variables of its containers.
+    /// The `ConfigMaps` that its containers read environment variables from.
     pub variables: Vec<String>,
-    /// Where its Pods may run.
+    /// Whether its Pods are restricted to certain nodes.
     pub nodes: Nodes,
-    /// The only node for all of them, where one is named.
+    /// The node that all its Pods are pinned to, if any.
     pub node: Option<String>,
-    /// The Pods that may not run on a node with one of its own.
+    /// The selectors of its required Pod anti-affinity.
     pub apart: Vec<Selector>,
-    /// The Pods that share a node with one of its own only where there is no other.
+    /// The selectors of its preferred Pod anti-affinity.
     pub avoided: Vec<Selector>,
-    /// Where its affinities stand, if it has any.
+    /// The location of its `affinity`, if it has one.
     pub affinity: Option<Location>,
-    /// True when Reloader restarts its Pods as soon as a `ConfigMap` changes.
+    /// True if Stakater Reloader restarts its Pods when a `ConfigMap` changes.
     pub is_reloaded: bool,
-    /// Where the autoscaler stands that decides how many Pods it has.
+    /// The location of the `HorizontalPodAutoscaler` that targets it, if any.
     pub scaler: Option<Location>,
-    /// What the RocketMQ operator makes of it.
+    /// Set if it is a custom resource of the RocketMQ operator.
     pub operated: Option<Operated>,
-    /// Why a restart can cost messages of its brokers, as a clause with the way out; nothing where it does not.
+    /// Why a restart can lose its stored data, as a clause that includes the fix; `None` if a restart is safe.
     pub loss: Option<Sentence>,
 }
 
 /// The nodes on which Pods may run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Nodes {
-    /// Any that has room.
+    /// Any node with enough capacity.
     Any,
-    /// Those that the manifest names, by whatever means.
+    /// Only the nodes that `nodeName`, `nodeSelector` or node affinity select, or fixed nodes as for a `DaemonSet`.
     Chosen,
 }
 
-/// So many Pods of one workload are looked at one by one.
+/// At most this many Pods of one workload are analysed individually.
 pub const MOST_PODS: u32 = 1000;
 
-/// The ways to a Pod: in a workload, a Pod itself, and in the `Console` of the RocketMQ operator.
-const PODS: [&[&str]; 3] = [&["spec", "template"], &[], &["spec", "consoleDeployment", "spec", "template"]];
+/// The path to the Pod spec in a `Console` of the RocketMQ operator.
+const CONSOLE_POD_SPEC: [&str; 5] = ["spec", "consoleDeployment", "spec", "template", "spec"];
 
-/// Returns what has made an object and keeps it as it is.
+/// Returns the kind and name of the controlling owner of an object.
 pub(super) fn owner(object: &Node) -> Option<(String, String)> {
     let owners = object.get("metadata")?.items("ownerReferences");
     let owner = owners.iter().find(|owner| owner.get("controller").is_some_and(|flag| flag.value == true.into()))?;
     Some((owner.get("kind")?.as_str()?.to_owned(), owner.get("name")?.as_str()?.to_owned()))
 }
 
-/// Kinds whose Pods end by themselves: no server runs in them.
-const PASSING: [&str; 2] = ["Job", "CronJob"];
+/// Indexes workloads by the names of the `ConfigMaps` that they mount.
+pub(super) fn index_by_mounted_map<'a>(workloads: impl Iterator<Item = &'a Workload>) -> ByNamespace {
+    let mut table = ByNamespace::default();
+    for (index, workload) in workloads.enumerate() {
+        for source in workload.volumes.iter().flat_map(Volume::config_maps) {
+            table.add(workload.identity.namespace.as_deref(), &source.name, index);
+        }
+    }
+    table
+}
 
 impl Workload {
-    /// Returns where an object describes Pods that stay: the Pod template, or the Pod itself.
-    pub(super) fn pod<'a>(object: &Object<'a>) -> Option<(FieldPath, &'a Node)> {
-        if PASSING.contains(&object.identity.kind.as_str()) {
+    /// Returns the Pod template of a workload with its path, or the object itself for a bare Pod.
+    ///
+    /// Jobs are excluded, because their Pods run to completion and so are not servers.
+    pub(super) fn pod_template<'a>(object: &Object<'a>) -> Option<(FieldPath, &'a Node)> {
+        use WorkloadKind::{CronJob, Deployment, Job, Pod};
+        if matches!(WorkloadKind::from_name(&object.identity.kind), Some(Job | CronJob)) {
             return None;
         }
-        PODS.iter().find_map(|names| {
-            let path = names.iter().fold(FieldPath::root(), |path, name| path.key(*name));
-            let pod = object.node.at(&path)?;
-            let containers = pod.get("spec").and_then(|spec| spec.get("containers")).and_then(Node::as_sequence);
-            containers.map(|_| (path, pod))
-        })
+        let paths = [Deployment.pod_spec_keys(), Pod.pod_spec_keys(), &CONSOLE_POD_SPEC];
+        let (mut path, _) = PodSpec::find_at(object.node, &paths)?;
+        path.pop();
+        let template = object.node.at(&path)?;
+        Some((path, template))
     }
 
-    /// Reads a workload, given its Pod.
-    pub(super) fn of(
+    /// Reads a workload. `pod` is its Pod template.
+    pub(super) fn new(
         object: &Object<'_>,
         place: Place,
         pod: &Node,
         volumes: Vec<Volume>,
         operated: Option<Operated>,
     ) -> Self {
-        let spec = object.node.get("spec");
+        let (kind, spec) = (WorkloadKind::from_name(&object.identity.kind), object.node.get("spec"));
         let field = |key: &str| spec.and_then(|spec| spec.get(key));
         // The `size` of a `Broker` counts groups.
-        let is_sized = operated.as_ref().is_some_and(|operated| operated.role != Role::Broker);
-        let count = if is_sized { "size" } else { "replicas" };
+        let has_size = operated.as_ref().is_some_and(|operated| operated.role != Role::Broker);
+        let count = if has_size { "size" } else { "replicas" };
         let replicas =
-            field(count).and_then(|node| Some(fact(operated::count(node)?, &FieldPath::from(["spec", count]), node)));
+            field(count).and_then(|node| Some(fact(operator::count(node)?, &FieldPath::from(["spec", count]), node)));
         let service_name = field("serviceName").and_then(|node| {
             let name = node.as_str().filter(|name| !name.is_empty())?;
             Some(fact(name.to_owned(), &FieldPath::from(["spec", "serviceName"]), node))
         });
-        let host = pod.get("spec").and_then(|spec| spec.get("hostNetwork"));
+        let pod_spec = pod.get("spec").map(PodSpec::new);
         Self {
             place,
             identity: object.identity.clone(),
@@ -126,22 +138,30 @@ impl Workload {
             template: None,
             replicas,
             labels: labels::labels(pod.get("metadata").and_then(|metadata| metadata.get("labels"))),
-            selector: field("selector").filter(|_| object.identity.kind != "Pod").and_then(Selector::of),
+            selector: field("selector").filter(|_| kind != Some(WorkloadKind::Pod)).and_then(Selector::of),
             service_name,
-            is_on_host_network: host.is_some_and(|flag| flag.value == Value::Bool(true)),
+            is_on_host_network: pod_spec.and_then(PodSpec::host_network).is_some(),
             has_cluster_dns: has_cluster_dns(pod),
             volumes,
             variables: Vec::new(),
-            node: pod.get("spec").and_then(pinned::node),
-            nodes: if object.identity.kind == "DaemonSet" { Nodes::Chosen } else { nodes(pod) },
-            apart: required(pod.get("spec")).iter().filter_map(apart).collect(),
-            avoided: preferred(pod).iter().filter_map(|term| apart(term.get("podAffinityTerm")?)).collect(),
+            node: pod_spec.and_then(pinned::node),
+            nodes: if kind == Some(WorkloadKind::DaemonSet) { Nodes::Chosen } else { node_constraint(pod) },
+            apart: required(pod_spec.map(PodSpec::node)).iter().filter_map(anti_affinity_selector).collect(),
+            avoided: preferred_anti_affinity(pod)
+                .iter()
+                .filter_map(|term| anti_affinity_selector(term.get("podAffinityTerm")?))
+                .collect(),
             affinity: pod.at(&FieldPath::from(["spec", "affinity"])).and_then(|affinity| affinity.location),
             is_reloaded: is_reloaded(object.node) || is_reloaded(pod),
             scaler: None,
             operated,
             loss: None,
         }
+    }
+
+    /// Returns its kind; `None` for a kind that is not built in.
+    pub(crate) fn kind(&self) -> Option<WorkloadKind> {
+        WorkloadKind::from_name(&self.identity.kind)
     }
 
     /// Returns `NAMESPACE/NAME`, or the name alone if the manifest has no namespace.
@@ -155,27 +175,29 @@ impl Workload {
         self.volumes.iter().find(|volume| volume.name == mount.volume)
     }
 
-    /// Returns true when its Pods have names that stay, from `NAME-0` on.
+    /// Returns true for a StatefulSet, whose Pods have stable names from `NAME-0` on.
     pub fn is_stateful(&self) -> bool {
-        self.identity.kind == "StatefulSet"
+        self.kind() == Some(WorkloadKind::StatefulSet)
     }
 
-    /// Returns true when no Pod of the other workload runs on a node with one of its own.
+    /// Returns true if its Pods never share a node with those of `other`: by required anti-affinity, or as a
+    /// `DaemonSet`.
     pub fn keeps_apart(&self, other: &Self) -> bool {
-        self.identity.kind == "DaemonSet" || self.apart.iter().any(|selector| selector.matches(&other.labels))
+        self.kind() == Some(WorkloadKind::DaemonSet)
+            || self.apart.iter().any(|selector| selector.matches(&other.labels))
     }
 
-    /// Returns true when Kubernetes at least tries to keep the Pods of both apart.
+    /// As [`Self::keeps_apart`], but preferred anti-affinity counts too.
     pub fn avoids(&self, other: &Self) -> bool {
         self.keeps_apart(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
     }
 
-    /// Returns how many Pods there are: one, where the manifest says nothing.
+    /// Returns the number of Pods, which defaults to 1.
     pub fn count(&self) -> u32 {
         self.replicas.as_ref().map_or(1, |replicas| replicas.value)
     }
 
-    /// Returns how many Pods are looked at one by one.
+    /// Returns the number of Pods to analyse individually: at most [`MOST_PODS`].
     pub fn pods(&self) -> u32 {
         self.count().min(MOST_PODS)
     }
@@ -188,42 +210,44 @@ impl Workload {
     /// Returns the ordinal of a Pod of this StatefulSet.
     pub fn ordinal(&self, pod: &str) -> Option<u32> {
         let ordinal = pod.strip_prefix(&self.identity.name)?.strip_prefix('-')?;
-        let is_plain = self.is_stateful() && (ordinal == "0" || !ordinal.starts_with(['0', '+']));
-        if is_plain { ordinal.parse().ok() } else { None }
+        let is_canonical = self.is_stateful() && (ordinal == "0" || !ordinal.starts_with(['0', '+']));
+        if is_canonical { ordinal.parse().ok() } else { None }
     }
 }
 
-/// Apart by one of these means apart by node as well.
-const APART: [&str; 3] = ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+/// Anti-affinity by any of these topology keys also puts Pods on different nodes.
+const NODE_TOPOLOGY_KEYS: [&str; 3] =
+    ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
-/// Returns the rules by which Pods never share a place with others, of the specification of a Pod.
+/// Returns the required Pod anti-affinity terms of a Pod spec.
 pub fn required(spec: Option<&Node>) -> &[Node] {
     let field = FieldPath::from(["affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
     spec.and_then(|spec| spec.at(&field)).and_then(Node::as_sequence).unwrap_or_default()
 }
 
-fn preferred(pod: &Node) -> &[Node] {
+fn preferred_anti_affinity(pod: &Node) -> &[Node] {
     let field =
         FieldPath::from(["spec", "affinity", "podAntiAffinity", "preferredDuringSchedulingIgnoredDuringExecution"]);
     pod.at(&field).and_then(Node::as_sequence).unwrap_or_default()
 }
 
-/// Returns the Pods that a rule keeps away, wherever they may be.
-fn apart(term: &Node) -> Option<Selector> {
-    let is_apart = term.get("topologyKey").and_then(Node::as_str).is_some_and(|key| APART.contains(&key));
+/// Returns the selector of an anti-affinity term, if the term separates nodes and no other field narrows it.
+fn anti_affinity_selector(term: &Node) -> Option<Selector> {
+    let separates_nodes =
+        term.get("topologyKey").and_then(Node::as_str).is_some_and(|key| NODE_TOPOLOGY_KEYS.contains(&key));
     let is_narrowed = ["namespaces", "namespaceSelector", "matchLabelKeys", "mismatchLabelKeys"]
         .iter()
         .any(|field| term.get(field).is_some_and(|value| value.value != Value::Null));
-    if is_apart && !is_narrowed { term.get("labelSelector").and_then(Selector::of) } else { None }
+    if separates_nodes && !is_narrowed { term.get("labelSelector").and_then(Selector::of) } else { None }
 }
 
 fn has_cluster_dns(pod: &Node) -> bool {
-    let field = |name: &str| pod.get("spec").and_then(|spec| spec.get(name)).filter(|it| it.value != Value::Null);
+    let field = |name: &str| pod.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null);
     let policy = field("dnsPolicy").and_then(Node::as_str);
     policy.is_none_or(|policy| policy == "ClusterFirst") && field("dnsConfig").is_none()
 }
 
-/// Annotations of a controller that restarts Pods by itself.
+/// The annotation prefix of Stakater Reloader, which restarts Pods when their configuration changes.
 const RELOADER: &str = "reloader.stakater.com/";
 
 fn is_reloaded(node: &Node) -> bool {
@@ -231,15 +255,15 @@ fn is_reloaded(node: &Node) -> bool {
     annotations.into_iter().flat_map(Mapping::iter).any(|entry| entry.key.contains(RELOADER))
 }
 
-/// Labels that every node has, whichever it is.
+/// Labels that every node has, so selecting by them does not pin a Pod.
 const ON_EVERY_NODE: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
 
-fn nodes(pod: &Node) -> Nodes {
+fn node_constraint(pod: &Node) -> Nodes {
     let at = |path: &[&str]| pod.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
     let mut labels = at(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let rules: [&[&str]; 2] =
         [&["nodeName"], &["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]];
-    let is_chosen = labels.any(|label| !ON_EVERY_NODE.contains(&label.key.as_str()))
+    let is_restricted = labels.any(|label| !ON_EVERY_NODE.contains(&label.key.as_str()))
         || rules.iter().any(|rule| at(rule).is_some_and(|rule| rule.value != Value::Null));
-    if is_chosen { Nodes::Chosen } else { Nodes::Any }
+    if is_restricted { Nodes::Chosen } else { Nodes::Any }
 }

@@ -1,13 +1,14 @@
-//! What `rmq` works out itself and relies on: a patch that changes it is told so.
+//! Reports patches that change a field that `rmq` derives and depends on.
 
 use super::Patch;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
+use crate::k8s::view::POD_SPEC;
 use crate::yaml::{FieldPath, Node};
 
-/// The fields that identify an object: everything else refers to them.
+/// The fields that identify an object. Other objects refer to it by them.
 const IDENTITY: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
 
-/// Fields that other objects or the brokers rely on: the kinds that have one, its path, and what to do instead.
+/// The fields that other objects or the brokers depend on: the kinds that have the field, its path, and the help text.
 const GUARDED: [(&[&str], &str, &str); 9] = [
     (
         &["StatefulSet", "Deployment", "Service", "PodDisruptionBudget"],
@@ -28,51 +29,52 @@ const GUARDED: [(&[&str], &str, &str); 9] = [
     (&["PersistentVolume"], "spec.claimRef", "leave it: the volume belongs to one Pod"),
 ];
 
-/// In these lists of a workload only the containers that `rmq` makes are guarded, by these fields.
-const CONTAINER: &[(&str, &str)] = &[
+/// The guarded fields of the containers that `rmq` renders, each with the help text.
+const CONTAINER_FIELDS: &[(&str, &str)] = &[
     ("ports", "set the port of the component"),
     ("command", "leave it: java must be the first process"),
     ("image", "set `image`, so that `rmq images` knows it"),
 ];
 
 pub(super) fn check(patch: &Patch, before: &Node, after: &Node, subject: &str) -> Diagnostics {
-    let mut found = Diagnostics::new();
-    let place_of = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);
-    for place in IDENTITY.map(place_of) {
-        if differs(before.at(&place), after.at(&place)) {
-            let message = say!("`{}` changes `{}` of {}", patch.path, place, subject);
+    let mut diagnostics = Diagnostics::new();
+    let parse_path = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);
+    for field_path in IDENTITY.map(parse_path) {
+        if differs(before.at(&field_path), after.at(&field_path)) {
+            let message = say!("`{}` changes `{}` of {}", patch.path, field_path, subject);
             let error = Diagnostic::error(code::PATCHED_FACT, message).path(patch.path.clone());
-            let location = after.at(&place).and_then(|node| node.location).or(patch.location);
-            found.push(
+            let location = after.at(&field_path).and_then(|node| node.location).or(patch.location);
+            diagnostics.push(
                 error.at(location).help("give the cluster another name or namespace; a patch cannot rename objects"),
             );
         }
     }
-    let mut warn = |place: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
+    let mut warn = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
         if differs(old, new) {
-            let message = say!("`{}` changes `{}` of {}, on which other parts rely", patch.path, place, subject);
+            let message = say!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, subject);
             let location = new.and_then(|node| node.location).or(patch.location);
-            found.push(Diagnostic::warning(code::PATCHED_FACT, message).at(location).path(&patch.path).help(help));
+            diagnostics
+                .push(Diagnostic::warning(code::PATCHED_FACT, message).at(location).path(&patch.path).help(help));
         }
     };
     let kind = before.get("kind").and_then(Node::as_str).unwrap_or_default();
     for (_, path, help) in GUARDED.iter().filter(|(kinds, ..)| kinds.contains(&kind)) {
-        let place = place_of(path);
-        warn(&place, before.at(&place), after.at(&place), help);
+        let field_path = parse_path(path);
+        warn(&field_path, before.at(&field_path), after.at(&field_path), help);
     }
-    let list = FieldPath::from(["spec", "template", "spec", "containers"]);
+    let list = FieldPath::from(POD_SPEC).key("containers");
     let after = after.at(&list).and_then(Node::as_sequence).unwrap_or_default();
     let before = before.at(&list).and_then(Node::as_sequence).unwrap_or_default();
     for (index, container) in before.iter().enumerate() {
-        let is_it = |other: &&Node| !differs(container.get("name"), other.get("name"));
-        let same = after.iter().find(is_it);
-        for (field, help) in CONTAINER {
-            let place = list.clone().index(index).key(*field);
+        let has_same_name = |other: &&Node| !differs(container.get("name"), other.get("name"));
+        let same = after.iter().find(has_same_name);
+        for (field, help) in CONTAINER_FIELDS {
+            let field_path = list.clone().index(index).key(*field);
             let new = same.and_then(|same| same.get(field));
-            warn(&place, container.get(field), new, help);
+            warn(&field_path, container.get(field), new, help);
         }
     }
-    found
+    diagnostics
 }
 
 fn differs(before: Option<&Node>, after: Option<&Node>) -> bool {

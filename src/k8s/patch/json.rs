@@ -1,11 +1,11 @@
-//! JSON patches, as RFC 6902 has them.
+//! JSON patches (RFC 6902).
 
-use super::merge::Refused;
+use super::merge::PatchError;
 use crate::diagnostic::source::Location;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::yaml::{Entry, Node, Value};
 
-/// What an operation does.
+/// The `op` of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Verb {
     Add,
@@ -26,7 +26,7 @@ pub(super) struct Operation {
     location: Option<Location>,
 }
 
-/// Reads an operation of the values.
+/// Reads an operation from the values.
 pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Operation {
     let text = |name| node.get(name).and_then(Node::as_str).unwrap_or_default();
     let verb = match text("op") {
@@ -63,7 +63,7 @@ pub(super) fn read(path: &str, node: &Node, diagnostics: &mut Diagnostics) -> Op
     Operation { verb, path: tokens(text("path")), from: tokens(text("from")), value, location }
 }
 
-/// Returns the steps of a JSON pointer.
+/// Returns the reference tokens of a JSON pointer.
 fn tokens(pointer: &str) -> Vec<String> {
     pointer.split('/').skip(1).map(|token| token.replace("~1", "/").replace("~0", "~")).collect()
 }
@@ -73,17 +73,17 @@ fn pointer(tokens: &[String]) -> String {
 }
 
 impl Operation {
-    /// Makes the change.
-    pub(super) fn apply(&self, object: &mut Node) -> Result<(), Refused> {
+    /// Applies the operation.
+    pub(super) fn apply(&self, object: &mut Node) -> Result<(), PatchError> {
         match self.verb {
             Verb::Add => self.add(object, self.value.clone()),
-            Verb::Remove => self.take(object, &self.path).map(drop),
+            Verb::Remove => self.remove(object, &self.path).map(drop),
             Verb::Replace => self.find(object, &self.path).map(|old| old.clone_from(&self.value)),
             Verb::Move if self.path.starts_with(&self.from) && self.path != self.from => {
-                Err(self.refused("a value cannot be moved into itself".to_owned(), "move something else"))
+                Err(self.error("a value cannot be moved into itself".to_owned(), "move something else"))
             }
             Verb::Move => {
-                let value = self.take(object, &self.from)?;
+                let value = self.remove(object, &self.from)?;
                 self.add(object, value)
             }
             Verb::Copy => {
@@ -91,27 +91,27 @@ impl Operation {
                 self.add(object, value)
             }
             Verb::Test if self.find(object, &self.path)?.is_same(&self.value) => Ok(()),
-            Verb::Test => Err(self.refused(
+            Verb::Test => Err(self.error(
                 say!("`{}` holds another value than `test` wants", pointer(&self.path)),
                 "look at what `rmq render` prints without the patch",
             )),
         }
     }
 
-    fn find<'a>(&self, object: &'a mut Node, path: &[String]) -> Result<&'a mut Node, Refused> {
+    fn find<'a>(&self, object: &'a mut Node, path: &[String]) -> Result<&'a mut Node, PatchError> {
         let mut node = object;
         for (depth, token) in path.iter().enumerate() {
-            let found = match &mut node.value {
+            let child = match &mut node.value {
                 Value::Mapping(mapping) => mapping.get_mut(token).map(|entry| &mut entry.value),
                 Value::Sequence(items) => index(token).and_then(|index| items.get_mut(index)),
                 _ => None,
             };
-            node = found.ok_or_else(|| self.missing(path.get(..=depth).unwrap_or(path)))?;
+            node = child.ok_or_else(|| self.missing(path.get(..=depth).unwrap_or(path)))?;
         }
         Ok(node)
     }
 
-    fn add(&self, object: &mut Node, value: Node) -> Result<(), Refused> {
+    fn add(&self, object: &mut Node, value: Node) -> Result<(), PatchError> {
         let Some((last, parent)) = self.path.split_last() else {
             *object = value;
             return Ok(());
@@ -119,40 +119,41 @@ impl Operation {
         match &mut self.find(object, parent)?.value {
             Value::Mapping(mapping) => mapping.insert(Entry { key: last.clone(), key_location: self.location, value }),
             Value::Sequence(items) => {
-                let place = if last == "-" { Some(items.len()) } else { index(last) };
-                let place = place.filter(|place| *place <= items.len()).ok_or_else(|| self.missing(&self.path))?;
-                items.insert(place, value);
+                let position = if last == "-" { Some(items.len()) } else { index(last) };
+                let position =
+                    position.filter(|position| *position <= items.len()).ok_or_else(|| self.missing(&self.path))?;
+                items.insert(position, value);
             }
             _ => return Err(self.missing(&self.path)),
         }
         Ok(())
     }
 
-    fn take(&self, object: &mut Node, path: &[String]) -> Result<Node, Refused> {
+    fn remove(&self, object: &mut Node, path: &[String]) -> Result<Node, PatchError> {
         let Some((last, parent)) = path.split_last() else {
-            return Err(self.refused("the whole object cannot be taken away".to_owned(), "name a field below it"));
+            return Err(self.error("the whole object cannot be taken away".to_owned(), "name a field below it"));
         };
-        let taken = match &mut self.find(object, parent)?.value {
+        let removed = match &mut self.find(object, parent)?.value {
             Value::Mapping(mapping) => mapping.remove(last).map(|entry| entry.value),
             Value::Sequence(items) => index(last).filter(|index| *index < items.len()).map(|index| items.remove(index)),
             _ => None,
         };
-        taken.ok_or_else(|| self.missing(path))
+        removed.ok_or_else(|| self.missing(path))
     }
 
-    fn missing(&self, path: &[String]) -> Refused {
-        self.refused(
+    fn missing(&self, path: &[String]) -> PatchError {
+        self.error(
             say!("there is no `{}`", pointer(path)),
             "look at what `rmq render` prints without the patch; `add` makes the last step of a path, not those above it",
         )
     }
 
-    fn refused(&self, why: impl Into<Sentence>, help: &'static str) -> Refused {
-        Refused { location: self.location, why: why.into(), help }
+    fn error(&self, why: impl Into<Sentence>, help: &'static str) -> PatchError {
+        PatchError { location: self.location, why: why.into(), help }
     }
 }
 
-/// Returns the number of an item; RFC 6901 knows no leading zeros.
+/// Parses an array index. RFC 6901 forbids leading zeros.
 fn index(token: &str) -> Option<usize> {
     let is_number = token == "0" || (!token.starts_with('0') && token.bytes().all(|byte| byte.is_ascii_digit()));
     if is_number { token.parse().ok() } else { None }

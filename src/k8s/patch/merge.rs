@@ -1,4 +1,4 @@
-//! JSON merge patches, as RFC 7396 has them.
+//! JSON merge patches (RFC 7396).
 
 use crate::diagnostic::Sentence;
 use crate::diagnostic::source::Location;
@@ -6,14 +6,14 @@ use crate::yaml::{Entry, Mapping, Node, Value};
 
 /// Why a patch cannot be applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Refused {
+pub(super) struct PatchError {
     pub(super) location: Option<Location>,
     pub(super) why: Sentence,
     pub(super) help: &'static str,
 }
 
-/// Returns the node with the patch: `null` takes a field away, and all but mappings takes the place of what was there.
-pub(super) fn merged(old: Option<&Node>, patch: &Node) -> Node {
+/// Applies a merge patch: `null` deletes a field, and any non-mapping value replaces the old one.
+pub(super) fn merge(old: Option<&Node>, patch: &Node) -> Node {
     let Value::Mapping(changes) = &patch.value else { return patch.clone() };
     let mut mapping = mapping(old);
     for change in changes {
@@ -21,19 +21,19 @@ pub(super) fn merged(old: Option<&Node>, patch: &Node) -> Node {
             mapping.remove(&change.key);
         } else {
             let old = mapping.get(&change.key).map(|entry| &entry.value);
-            let value = merged(old, &change.value);
-            put(&mut mapping, change, value);
+            let value = merge(old, &change.value);
+            set_field(&mut mapping, change, value);
         }
     }
     Node { value: mapping.into(), location: old.map_or(patch.location, |old| old.location) }
 }
 
-/// Returns the entries of a mapping; of anything else none, as it is replaced.
+/// Returns a copy of a mapping, or an empty one for any other value, which the patch replaces.
 pub(super) fn mapping(old: Option<&Node>) -> Mapping {
     old.and_then(Node::as_mapping).cloned().unwrap_or_default()
 }
 
-/// Gives a field its new value; one that is new gets the place of the patch.
-pub(super) fn put(mapping: &mut Mapping, change: &Entry, value: Node) {
+/// Sets a field. Its key gets the location in the patch.
+pub(super) fn set_field(mapping: &mut Mapping, change: &Entry, value: Node) {
     mapping.insert(Entry { key: change.key.clone(), key_location: change.key_location, value });
 }

@@ -1,10 +1,10 @@
-//! The user's own patches: what they say, and what they make of an object.
+//! The user's patches to rendered objects.
 //!
-//! A patch has up to three parts, applied in this order: a strategic merge patch as `kubectl patch` takes it, a JSON
-//! merge patch (RFC 7396) and a JSON patch (RFC 6902). Each node keeps the place it was written at, so that a finding
-//! about the result points at the patch.
+//! A patch has up to three parts, applied in this order: a strategic merge patch as in `kubectl patch`, a JSON merge
+//! patch (RFC 7396) and a JSON patch (RFC 6902). Each node keeps its source location, so that a finding about the
+//! result points at the patch.
 //!
-//! **Invariant:** an object that a patch cannot be applied to as a whole is not changed at all.
+//! **Invariant:** a patch is atomic. If any part of it fails, the object is unchanged.
 
 mod guard;
 mod json;
@@ -18,58 +18,60 @@ use crate::yaml::Node;
 /// One patch.
 #[derive(Clone, Debug)]
 pub struct Patch {
-    /// Where it stands in the values: `patches[0]`.
+    /// Its path in the values, such as `patches[0]`.
     pub path: String,
-    /// Its place.
+    /// Its source location.
     pub location: Option<Location>,
-    /// The objects that it is for.
+    /// The objects that it applies to.
     pub target: Target,
     strategic: Option<Node>,
     merge: Option<Node>,
     json: Vec<json::Operation>,
 }
 
-/// Which objects a patch is for: those that fit all words that are given.
+/// Selects the objects for a patch. An object must match every field that is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Target {
     /// The kind.
     pub kind: Option<String>,
     /// The name.
     pub name: Option<String>,
-    /// The component, as `--only` takes it.
+    /// The component, as in `--only`.
     pub component: Option<String>,
 }
 
-/// Reads the list of patches, which was checked against the table of fields before.
+/// Reads the list of patches, which has already been validated against the values schema.
 ///
 /// # Diagnostics
 ///
-/// `INVALID_VALUE` for a patch without a target or without content, and for an operation that lacks what it needs;
-/// `IGNORED_KEY` for what an operation does not use.
+/// `INVALID_VALUE` for a patch without a target or content, and for an operation that lacks a required field.
+/// `IGNORED_KEY` for a field that an operation does not use.
 pub fn read(list: Option<&Node>) -> Report<Vec<Patch>> {
     let mut diagnostics = Diagnostics::new();
     let items = list.and_then(Node::as_sequence).unwrap_or_default().iter().enumerate();
-    let patches = items.map(|(index, item)| patch(index, item, &mut diagnostics)).collect();
+    let patches = items.map(|(index, item)| read_patch(index, item, &mut diagnostics)).collect();
     Report::done(patches).after(diagnostics).sound()
 }
 
-fn patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch {
-    let place = format!("patches[{index}]");
-    let word = |name| {
-        let word = item.get("target").and_then(|target| target.get(name)).and_then(Node::as_str);
-        word.filter(|word| !word.is_empty()).map(str::to_owned)
+fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch {
+    let patch_path = format!("patches[{index}]");
+    let text = |name| {
+        let text = item.get("target").and_then(|target| target.get(name)).and_then(Node::as_str);
+        text.filter(|text| !text.is_empty()).map(str::to_owned)
     };
-    let target = Target { kind: word("kind"), name: word("name"), component: word("component") };
-    let given = |name| item.get(name).filter(|node| node.as_mapping().is_some_and(|mapping| !mapping.is_empty()));
+    let target = Target { kind: text("kind"), name: text("name"), component: text("component") };
+    let non_empty = |name| item.get(name).filter(|node| node.as_mapping().is_some_and(|mapping| !mapping.is_empty()));
     let operations = item.items("json").iter().enumerate();
-    let json = operations.map(|(at, node)| json::read(&format!("{place}.json[{at}]"), node, diagnostics)).collect();
+    let json = operations
+        .map(|(position, node)| json::read(&format!("{patch_path}.json[{position}]"), node, diagnostics))
+        .collect();
     let patch = Patch {
         location: item.location,
         target,
-        strategic: given("strategic").cloned(),
-        merge: given("merge").cloned(),
+        strategic: non_empty("strategic").cloned(),
+        merge: non_empty("merge").cloned(),
         json,
-        path: place,
+        path: patch_path,
     };
     if patch.target == Target::default() {
         let help = "add `target` with at least one of `kind`, `name` and `component`";
@@ -87,36 +89,36 @@ impl Patch {
         Diagnostic::error(code::INVALID_VALUE, message).at(self.location).path(self.path.clone())
     }
 
-    /// Returns the object with the patch; `subject` is what messages call it.
+    /// Returns the patched object. `subject` is its name in messages.
     ///
     /// # Diagnostics
     ///
-    /// `PATCH_NOT_APPLICABLE` for what cannot be done, at its place; `PATCHED_FACT` for a field that `rmq` works out
-    /// itself and relies on: a warning, and an error for the identity of the object.
+    /// `PATCH_NOT_APPLICABLE` for a part that cannot be applied. `PATCHED_FACT` for a change to a field that `rmq`
+    /// derives and depends on: an error for the object's identity, and a warning otherwise.
     pub fn apply(&self, object: &Node, subject: &str) -> Report<Node> {
         Report::from(self.patched(object, subject)).and_then(|patched| {
-            let found = guard::check(self, object, &patched, subject);
-            Report::done(patched).after(found).sound()
+            let diagnostics = guard::check(self, object, &patched, subject);
+            Report::done(patched).after(diagnostics).sound()
         })
     }
 
     fn patched(&self, object: &Node, subject: &str) -> Result<Node, Diagnostics> {
-        let refused = |part: &str, error: merge::Refused| {
+        let report = |part: &str, error: merge::PatchError| {
             let location = error.location.or(self.location);
             let path = format!("{}.{part}", self.path);
             let message = say!("`{}` cannot be applied to {}: {}", path, subject, error.why);
-            let refused = Diagnostic::error(code::PATCH_NOT_APPLICABLE, message).at(location).path(path);
-            Diagnostics::from(refused.help(error.help))
+            let diagnostic = Diagnostic::error(code::PATCH_NOT_APPLICABLE, message).at(location).path(path);
+            Diagnostics::from(diagnostic.help(error.help))
         };
         let mut patched = match &self.strategic {
-            Some(patch) => strategic::merged(object, patch).map_err(|error| refused("strategic", error))?,
+            Some(patch) => strategic::merge(object, patch).map_err(|error| report("strategic", error))?,
             None => object.clone(),
         };
         if let Some(patch) = &self.merge {
-            patched = merge::merged(Some(&patched), patch);
+            patched = merge::merge(Some(&patched), patch);
         }
         for (index, operation) in self.json.iter().enumerate() {
-            operation.apply(&mut patched).map_err(|error| refused(&format!("json[{index}]"), error))?;
+            operation.apply(&mut patched).map_err(|error| report(&format!("json[{index}]"), error))?;
         }
         Ok(patched)
     }

@@ -1,19 +1,19 @@
-//! Strategic merge patches, as `kubectl patch` takes them.
+//! Strategic merge patches, as in `kubectl patch`.
 //!
-//! Which lists merge by a key, and by which, is the `x-kubernetes-patch-merge-key` of the Kubernetes API. The table here
-//! holds what can stand in an object that `rmq` renders; a test compares it with the types of `k8s-openapi`, whose own
-//! merge would make the module for browsers a fifth larger, and can take nothing away.
+//! The merge keys of lists come from `x-kubernetes-patch-merge-key` in the Kubernetes API. The table here covers the
+//! objects that `rmq` renders, and a test compares it with `k8s-openapi`. That crate's own merge would make the browser
+//! module a fifth larger, and cannot delete fields.
 
 use crate::diagnostic::{Sentence, say};
 use std::collections::BTreeSet;
 
-use super::merge::{Refused, mapping, put};
+use super::merge::{PatchError, mapping, set_field};
 use crate::yaml::{Mapping, Node, Value};
 
 const CONTAINERS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
 
-/// The field around a list, the list and the key of its items.
-const KEYS: &[(&str, &str, &str)] = &[
+/// The lists that merge by key: parent field, list field and merge key.
+const MERGE_KEYS: &[(&str, &str, &str)] = &[
     ("", "imagePullSecrets", "name"),
     ("", "secrets", "name"),
     ("metadata", "ownerReferences", "uid"),
@@ -30,37 +30,37 @@ const KEYS: &[(&str, &str, &str)] = &[
     ("spec", "volumes", "name"),
 ];
 
-/// The lists in a container and the keys of their items.
-const IN_CONTAINERS: &[(&str, &str)] =
+/// The same for the lists in a container: list field and merge key.
+const CONTAINER_MERGE_KEYS: &[(&str, &str)] =
     &[("env", "name"), ("ports", "containerPort"), ("volumeDevices", "devicePath"), ("volumeMounts", "mountPath")];
 
-/// What stands in a merge patch beside fields.
+/// The key of a patch directive.
 const DIRECTIVE: &str = "$patch";
 
-/// Returns the object with the patch.
-pub(super) fn merged(object: &Node, patch: &Node) -> Result<Node, Refused> {
+/// Applies a strategic merge patch.
+pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
     let group = object.get("apiVersion").and_then(Node::as_str).and_then(|version| version.split_once('/'));
     let is_built_in = group.is_none_or(|(group, _)| !group.contains('.') || group.ends_with(".k8s.io"));
-    let merging = Merging { is_built_in, kind: object.get("kind").and_then(Node::as_str).unwrap_or_default() };
+    let merger = Merger { is_built_in, kind: object.get("kind").and_then(Node::as_str).unwrap_or_default() };
     if directive(patch)? == Some(Directive::Delete) {
-        return Err(Refused {
+        return Err(PatchError {
             location: patch.location,
             why: "it would take the whole object away".into(),
             help: "switch the part off that the object belongs to",
         });
     }
-    Ok(merging.value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
+    Ok(merger.value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
 }
 
-struct Merging<'a> {
+struct Merger<'a> {
     kind: &'a str,
-    /// Nobody says how the lists of a custom resource merge, so they are replaced.
+    /// False for a custom resource. Its lists have no known merge keys, so they are replaced.
     is_built_in: bool,
 }
 
-impl Merging<'_> {
-    /// Returns the new value of a field or item; nothing when the patch takes it away.
-    fn value(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Option<Node>, Refused> {
+impl Merger<'_> {
+    /// Returns the new value of a field or item; `None` if the patch deletes it.
+    fn value(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Option<Node>, PatchError> {
         match &patch.value {
             Value::Null => Ok(None),
             // The one mapping that the Kubernetes API replaces as a whole.
@@ -73,7 +73,7 @@ impl Merging<'_> {
         }
     }
 
-    fn mapping(&self, old: Option<&Node>, patch: &Node, field: &str) -> Result<Node, Refused> {
+    fn mapping(&self, old: Option<&Node>, patch: &Node, field: &str) -> Result<Node, PatchError> {
         let mut new = match directive(patch)? {
             Some(Directive::Delete) => return Ok(Node { value: Mapping::new().into(), location: patch.location }),
             Some(Directive::Replace) => Mapping::new(),
@@ -82,7 +82,7 @@ impl Merging<'_> {
         for change in patch.as_mapping().into_iter().flatten().filter(|change| change.key != DIRECTIVE) {
             let before = new.get(&change.key).map(|entry| &entry.value);
             match self.value(before, &change.value, field, &change.key)? {
-                Some(value) => put(&mut new, change, value),
+                Some(value) => set_field(&mut new, change, value),
                 None => drop(new.remove(&change.key)),
             }
         }
@@ -90,33 +90,35 @@ impl Merging<'_> {
     }
 
     /// Merges each item of the patch with the item that has the same key.
-    fn list(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Node, Refused> {
+    fn list(&self, old: Option<&Node>, patch: &Node, parent: &str, field: &str) -> Result<Node, PatchError> {
         let items = patch.as_sequence().unwrap_or_default();
-        let Some(key) = self.key(parent, field) else { return whole(patch, items, field) };
-        let mut known = old.and_then(Node::as_sequence).unwrap_or_default();
+        let Some(key) = self.key(parent, field) else { return replace_list(patch, items, field) };
+        let mut existing = old.and_then(Node::as_sequence).unwrap_or_default();
         let mut changes = Vec::new();
         for item in items {
             // An item with nothing but `$patch: replace` empties the list.
             if item.as_mapping().is_some_and(|item| item.len() == 1) && directive(item)? == Some(Directive::Replace) {
-                known = &[];
+                existing = &[];
             } else {
                 changes.push(item);
             }
         }
-        let (mut given, mut named) = (Vec::new(), BTreeSet::new());
+        let (mut patched, mut touched) = (Vec::new(), BTreeSet::new());
         for item in changes {
-            let Some(wanted) = item.get(key) else {
+            let Some(key_value) = item.get(key) else {
                 let why = say!("an item of `{}` has no `{}`, by which the list is merged", field, key);
-                return Err(Refused { location: item.location, why, help: "name the item that is meant" });
+                return Err(PatchError { location: item.location, why, help: "name the item that is meant" });
             };
-            let place = known.iter().position(|known| known.get(key).is_some_and(|known| known.is_same(wanted)));
+            let position = existing
+                .iter()
+                .position(|existing| existing.get(key).is_some_and(|existing| existing.is_same(key_value)));
             if directive(item)? != Some(Directive::Delete) {
-                let old = place.and_then(|place| known.get(place));
-                given.extend(self.value(old, item, field, field)?.map(|new| (place, new)));
+                let old = position.and_then(|position| existing.get(position));
+                patched.extend(self.value(old, item, field, field)?.map(|new| (position, new)));
             }
-            named.extend(place);
+            touched.extend(position);
         }
-        let new = interleaved(known, given, &named);
+        let new = interleave(existing, patched, &touched);
         Ok(Node { value: new.into(), location: old.map_or(patch.location, |old| old.location) })
     }
 
@@ -125,24 +127,25 @@ impl Merging<'_> {
             return None;
         }
         if CONTAINERS.contains(&parent) {
-            return IN_CONTAINERS.iter().find(|(list, _)| *list == field).map(|(_, key)| *key);
+            return CONTAINER_MERGE_KEYS.iter().find(|(list, _)| *list == field).map(|(_, key)| *key);
         }
-        KEYS.iter().find(|(around, list, _)| (*around, *list) == (parent, field)).map(|(.., key)| *key)
+        MERGE_KEYS.iter().find(|(owner, list, _)| (*owner, *list) == (parent, field)).map(|(.., key)| *key)
     }
 }
 
-/// Returns the items of the patch and the others in the order in which Kubernetes puts them: the items of the patch
-/// keep theirs, and one that is new stands before the next of the others.
-fn interleaved(known: &[Node], given: Vec<(Option<usize>, Node)>, named: &BTreeSet<usize>) -> Vec<Node> {
-    let mut others = known.iter().enumerate().filter(|(place, _)| !named.contains(place)).peekable();
-    let mut new = Vec::with_capacity(known.len() + given.len());
-    for (place, item) in given {
-        while let Some((_, other)) = others.next_if(|(other, _)| place.is_some_and(|place| *other < place)) {
+/// Orders the patched and the untouched items as Kubernetes does. The items of the patch keep their order, and a new
+/// item comes before the next untouched one.
+fn interleave(existing: &[Node], patched: Vec<(Option<usize>, Node)>, touched: &BTreeSet<usize>) -> Vec<Node> {
+    let mut untouched = existing.iter().enumerate().filter(|(position, _)| !touched.contains(position)).peekable();
+    let mut new = Vec::with_capacity(existing.len() + patched.len());
+    for (position, item) in patched {
+        while let Some((_, other)) = untouched.next_if(|(other, _)| position.is_some_and(|position| *other < position))
+        {
             new.push(other.clone());
         }
         new.push(item);
     }
-    new.extend(others.map(|(_, other)| other.clone()));
+    new.extend(untouched.map(|(_, other)| other.clone()));
     new
 }
 
@@ -152,21 +155,21 @@ enum Directive {
     Replace,
 }
 
-/// Returns what a mapping of the patch wants beside merging.
-fn directive(patch: &Node) -> Result<Option<Directive>, Refused> {
+/// Returns the `$patch` directive of a mapping; `None` for a normal merge.
+fn directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
     for entry in patch.as_mapping().into_iter().flatten() {
-        let refused = |why: Sentence, help| Err(Refused { location: entry.key_location, why, help });
+        let reject = |why: Sentence, help| Err(PatchError { location: entry.key_location, why, help });
         match (entry.key.as_str(), entry.value.as_str()) {
             (DIRECTIVE, Some("delete")) => return Ok(Some(Directive::Delete)),
             (DIRECTIVE, Some("replace")) => return Ok(Some(Directive::Replace)),
             (DIRECTIVE, Some("merge")) => return Ok(None),
             (DIRECTIVE, _) => {
-                return refused("`$patch` is none of its words".into(), "write `delete`, `replace` or `merge`");
+                return reject("`$patch` is none of its words".into(), "write `delete`, `replace` or `merge`");
             }
             (key, _) if key.starts_with('$') => {
                 let name = key.split('/').next().unwrap_or_default();
                 let why = say!("`{}` is not supported", name);
-                return refused(why, "use `$patch: delete` or `$patch: replace`, or `json` in place of `strategic`");
+                return reject(why, "use `$patch: delete` or `$patch: replace`, or `json` in place of `strategic`");
             }
             _ => {}
         }
@@ -174,10 +177,10 @@ fn directive(patch: &Node) -> Result<Option<Directive>, Refused> {
     Ok(None)
 }
 
-/// A list without a key is replaced as a whole.
-fn whole(patch: &Node, items: &[Node], field: &str) -> Result<Node, Refused> {
+/// Replaces a list that has no merge key.
+fn replace_list(patch: &Node, items: &[Node], field: &str) -> Result<Node, PatchError> {
     match items.iter().find(|item| item.get(DIRECTIVE).is_some()) {
-        Some(item) => Err(Refused {
+        Some(item) => Err(PatchError {
             location: item.location,
             why: say!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),
             help: "write the whole list, or use `json`",

@@ -1,4 +1,4 @@
-//! What patches make of an object, and what they refuse.
+//! Tests of applying and rejecting patches.
 
 use super::{Patch, read};
 use crate::diagnostic::source::{Sources, Span};
@@ -30,19 +30,19 @@ fn patch(part: &str) -> Report<Vec<Patch>> {
     read(Some(&node(&format!("- target: {{kind: StatefulSet}}\n  {part}\n"))))
 }
 
-fn concise(found: &Diagnostic) -> String {
-    format!("{} {} {}", found.severity.word(), found.code, found.message)
+fn concise(diagnostic: &Diagnostic) -> String {
+    format!("{} {} {}", diagnostic.severity.word(), diagnostic.code, diagnostic.message)
 }
 
-/// Returns what stands at the end of the object's tree, in one line, and every finding.
-fn applied(object: &str, part: &str) -> (Option<Node>, Vec<String>) {
+/// Applies a patch. Returns the patched object and every diagnostic.
+fn apply(object: &str, part: &str) -> (Option<Node>, Vec<String>) {
     let Report { value, diagnostics } = patch(part);
-    let mut found: Vec<String> = diagnostics.iter().map(concise).collect();
-    let Some(patches) = value else { return (None, found) };
+    let mut lines: Vec<String> = diagnostics.iter().map(concise).collect();
+    let Some(patches) = value else { return (None, lines) };
     let Report { value, diagnostics } = patches[0].apply(&node(object), "StatefulSet/a");
-    found.extend(diagnostics.iter().map(concise));
-    assert!(diagnostics.iter().all(|found| found.help.is_some() && found.path.is_some()));
-    (value, found)
+    lines.extend(diagnostics.iter().map(concise));
+    assert!(diagnostics.iter().all(|diagnostic| diagnostic.help.is_some() && diagnostic.path.is_some()));
+    (value, lines)
 }
 
 #[test]
@@ -99,23 +99,23 @@ fn each_kind_of_patch_has_its_own_rules() {
             "",
         ),
     ] {
-        let (value, found) = applied(OBJECT, &part);
-        let value = value.unwrap_or_else(|| panic!("{part}: {found:?}"));
+        let (value, lines) = apply(OBJECT, &part);
+        let value = value.unwrap_or_else(|| panic!("{part}: {lines:?}"));
         let want = node(&OBJECT.replacen(old, new, 1));
         assert!(value.is_same(&want), "{part}\n{}", write::document(&value));
-        assert_eq!(found, [""; 0], "{part}");
+        assert_eq!(lines, [""; 0], "{part}");
     }
 }
 
 #[test]
-fn a_custom_resource_has_no_keys() {
+fn a_custom_resource_has_no_merge_keys() {
     let object = "apiVersion: example.com/v1\nkind: StatefulSet\nspec: {containers: [{name: a, b: 1}]}\n";
-    let (value, _) = applied(object, "strategic: {spec: {containers: [{name: a}]}}");
+    let (value, _) = apply(object, "strategic: {spec: {containers: [{name: a}]}}");
     assert!(value.unwrap().is_same(&node(&object.replace(", b: 1", ""))));
 }
 
 #[test]
-fn what_cannot_be_done_is_refused() {
+fn an_inapplicable_patch_is_rejected() {
     for (part, want) in [
         (
             "strategic: {spec: {$retainKeys: [a]}}",
@@ -171,14 +171,14 @@ fn what_cannot_be_done_is_refused() {
         ("merge: {metadata: {name: b}}", "error RMQ027 `patches[0]` changes `metadata.name` of StatefulSet/a"),
         ("merge: {kind: Deployment}", "error RMQ027 `patches[0]` changes `kind` of StatefulSet/a"),
     ] {
-        let (value, found) = applied(OBJECT, part);
+        let (value, lines) = apply(OBJECT, part);
         assert!(value.is_none(), "{part}");
-        assert_eq!(found, [want], "{part}");
+        assert_eq!(lines, [want], "{part}");
     }
 }
 
 #[test]
-fn what_others_rely_on_is_warned_of() {
+fn changing_a_guarded_field_is_reported() {
     for (part, field) in [
         ("merge: {spec: {replicas: 4}}", "spec.replicas"),
         ("merge: {spec: {selector: {a: b}}}", "spec.selector"),
@@ -191,21 +191,21 @@ fn what_others_rely_on_is_warned_of() {
             "spec.template.spec.containers[0].ports",
         ),
     ] {
-        let (value, found) = applied(OBJECT, part);
+        let (value, lines) = apply(OBJECT, part);
         assert!(value.is_some(), "{part}");
         assert_eq!(
-            found,
+            lines,
             [format!("warning RMQ027 `patches[0]` changes `{field}` of StatefulSet/a, on which other parts rely")]
         );
     }
 }
 
 #[test]
-fn an_unused_word_of_an_operation_is_called_so() {
+fn an_unused_field_of_an_operation_is_reported() {
     let report = patch("json: [{op: remove, path: /spec/replicas, value: 1, from: /a}]");
-    let found: Vec<String> = report.diagnostics.iter().map(concise).collect();
-    assert_eq!(found.len(), 2, "{found:?}");
-    assert!(report.value.is_some() && found.iter().all(|found| found.starts_with("info RMQ017 ")), "{found:?}");
+    let lines: Vec<String> = report.diagnostics.iter().map(concise).collect();
+    assert_eq!(lines.len(), 2, "{lines:?}");
+    assert!(report.value.is_some() && lines.iter().all(|line| line.starts_with("info RMQ017 ")), "{lines:?}");
 }
 
 #[test]

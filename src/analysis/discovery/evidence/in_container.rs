@@ -1,13 +1,14 @@
-//! The signs of RocketMQ in a container: its command, image, ports, variables and names.
+//! Collects the evidence in a container: its command, image, ports, environment variables and names.
 
 use super::{Evidence, Sign, Weight};
-use crate::analysis::discovery::container::{Around, Container, variable};
+use crate::analysis::discovery::container::{Container, PodContext};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
+use crate::k8s::view;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
 
-/// Ports by convention, each with the part that listens on it.
+/// The conventional ports, each with the role that listens on it.
 const PORTS: [(u16, Role); 8] = [
     (ports::NAME_SERVER, Role::NameServer),
     (ports::BROKER, Role::Broker),
@@ -19,7 +20,7 @@ const PORTS: [(u16, Role); 8] = [
     (ports::METRICS, Role::Exporter),
 ];
 
-/// Words in names, each with its part.
+/// Substrings of container and workload names, each with the role that it suggests.
 const NAMES: [(&str, Role); 11] = [
     ("namesrv", Role::NameServer),
     ("nameserver", Role::NameServer),
@@ -34,7 +35,7 @@ const NAMES: [(&str, Role); 11] = [
     ("broker", Role::Broker),
 ];
 
-/// Images that hold one part, by the last part of their path.
+/// Images that contain only one role, by the last segment of their repository.
 const IMAGES: [(&str, Role); 9] = [
     ("rocketmq-dashboard", Role::Console),
     ("rocketmq-console", Role::Console),
@@ -49,56 +50,56 @@ const IMAGES: [(&str, Role); 9] = [
 
 pub(in crate::analysis::discovery) fn in_container(
     container: &Container,
-    node: &Node,
-    around: &Around<'_>,
+    node: view::Container<'_>,
+    pod: &PodContext<'_>,
 ) -> Vec<Evidence> {
-    let found = |sign, weight, role, text: Sentence, at: Option<&Node>| Evidence {
+    let evidence = |sign, weight, role, text: Sentence, at: Option<&Node>| Evidence {
         sign,
         weight,
         role,
         text,
         location: at.and_then(|node| node.location),
     };
-    let place = node.get("command").or_else(|| node.get("args"));
+    let command = node.get("command").or_else(|| node.get("args"));
     let mut all: Vec<Evidence> = Vec::new();
     for program in &container.start.programs {
         let text = say!("its command runs `{}`", program.word);
-        all.push(found(Sign::Command, Weight::Strong, Some(program.role), text, place));
+        all.push(evidence(Sign::Command, Weight::Strong, Some(program.role), text, command));
     }
     if let Some(image) = &container.image {
         let text = || say!("its image is `{}`", image.reference);
-        let known = IMAGES.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
-        if let Some((_, role)) = known {
-            all.push(found(Sign::Image, Weight::Strong, Some(*role), text(), node.get("image")));
+        let entry = IMAGES.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
+        if let Some((_, role)) = entry {
+            all.push(evidence(Sign::Image, Weight::Strong, Some(*role), text(), node.get("image")));
         } else if image.name == "rocketmq" {
-            all.push(found(Sign::Image, Weight::Middling, None, text(), node.get("image")));
+            all.push(evidence(Sign::Image, Weight::Middling, None, text(), node.get("image")));
         }
     }
     for (role, text, at) in entrypoint_roles(container, node) {
-        all.push(found(Sign::Entrypoint, Weight::Weak, Some(role), text, Some(at)));
+        all.push(evidence(Sign::Entrypoint, Weight::Weak, Some(role), text, Some(at)));
     }
     for (_, port) in &container.ports {
-        let known = PORTS.iter().find(|(number, _)| *number == port.value);
-        let sign = known.map(|(_, role)| (*role, say!("it declares port {}", port.value)));
-        all.extend(sign.map(|(role, text)| Evidence {
+        let entry = PORTS.iter().find(|(number, _)| *number == port.value);
+        let role_and_text = entry.map(|(_, role)| (*role, say!("it declares port {}", port.value)));
+        all.extend(role_and_text.map(|(role, text)| Evidence {
             location: port.location,
-            ..found(Sign::Port, Weight::Weak, Some(role), text, None)
+            ..evidence(Sign::Port, Weight::Weak, Some(role), text, None)
         }));
     }
     for name in ["ROCKETMQ_HOME", "NAMESRV_ADDR"] {
         let text = say!("it has the variable `{}`", name);
-        let entry = variable(node, name);
-        all.extend(entry.map(|entry| found(Sign::Variable, Weight::Weak, None, text, Some(entry))));
+        let entry = env_entry(node, name);
+        all.extend(entry.map(|entry| evidence(Sign::Variable, Weight::Weak, None, text, Some(entry))));
     }
-    all.extend(named(&container.name, |name| say!("the container is called `{}`", name), node));
-    if !all.iter().any(|sign| sign.sign == Sign::Name) {
-        all.extend(named(around.workload, |name| say!("the workload is called `{}`", name), node));
+    all.extend(name_evidence(&container.name, |name| say!("the container is called `{}`", name), node));
+    if !all.iter().any(|evidence| evidence.sign == Sign::Name) {
+        all.extend(name_evidence(pod.workload, |name| say!("the workload is called `{}`", name), node));
     }
     all
 }
 
-/// The entrypoint of newer official images takes the part as its first argument or in `NODE_ROLE`.
-fn entrypoint_roles<'a>(container: &Container, node: &'a Node) -> Vec<(Role, Sentence, &'a Node)> {
+/// The entrypoint of newer official images reads the role from its first argument or from `NODE_ROLE`.
+fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec<(Role, Sentence, &'a Node)> {
     let role = |word: &str| match word {
         "nameserver" => Some(Role::NameServer),
         "broker" => Some(Role::Broker),
@@ -106,22 +107,27 @@ fn entrypoint_roles<'a>(container: &Container, node: &'a Node) -> Vec<(Role, Sen
         _ => None,
     };
     let first = container.start.entrypoint_words.first().filter(|_| container.start.programs.is_empty());
-    let argument = first.and_then(|word| Some((role(word)?, say!("its argument is `{}`", word), node.get("args")?)));
-    let told = variable(node, "NODE_ROLE").and_then(|entry| {
+    let argument =
+        first.and_then(|word| Some((role(word)?, say!("its argument is `{}`", word), node.node().get("args")?)));
+    let from_env = env_entry(node, "NODE_ROLE").and_then(|entry| {
         let word = entry.get("value").and_then(Node::as_str)?;
         Some((role(word)?, say!("`NODE_ROLE` is `{}`", word), entry))
     });
-    argument.into_iter().chain(told).collect()
+    argument.into_iter().chain(from_env).collect()
 }
 
-fn named(name: &str, called: impl Fn(&str) -> Sentence, node: &Node) -> Option<Evidence> {
+fn env_entry<'a>(container: view::Container<'a>, name: &str) -> Option<&'a Node> {
+    container.env().iter().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
+}
+
+fn name_evidence(name: &str, describe: impl Fn(&str) -> Sentence, node: view::Container<'_>) -> Option<Evidence> {
     let lower = name.to_ascii_lowercase();
     let (_, role) = NAMES.iter().find(|(word, _)| lower.contains(word))?;
     Some(Evidence {
         sign: Sign::Name,
         weight: Weight::Weak,
         role: Some(*role),
-        text: called(name),
+        text: describe(name),
         location: node.get("name").and_then(|name| name.location),
     })
 }

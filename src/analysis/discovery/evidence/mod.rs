@@ -1,10 +1,10 @@
-//! The signs by which a container is known for a part of RocketMQ, and what suffices.
+//! The evidence that identifies a container as a RocketMQ component, and how much is enough.
 //!
-//! A strong sign suffices: a command that starts the program, an image that holds nothing else, a resource of the
-//! RocketMQ operator.
-//! A middling one needs another sign beside it: the image of RocketMQ holds every server, and a config file can be
-//! mounted by anyone.
-//! Weak ones do nothing alone, however many there are: clients have `NAMESRV_ADDR` too, ports and names are free to all.
+//! - Strong evidence is enough alone: a command that starts the program, a single-role image, or a resource of the
+//!   RocketMQ operator.
+//! - Medium evidence needs a second piece. The RocketMQ image contains every server, and any container can mount a
+//!   config file.
+//! - Weak evidence is never enough alone. Clients set `NAMESRV_ADDR` too, and any application can use a port or a name.
 
 mod in_container;
 
@@ -16,7 +16,7 @@ use crate::diagnostic::source::Location;
 use crate::macros::words;
 
 words! {
-    /// What tells.
+    /// The kind of a piece of evidence.
     Sign {
         /// The kind of a resource of the RocketMQ operator.
         Resource = "resource",
@@ -37,46 +37,47 @@ words! {
     }
 }
 
-/// How much a sign weighs.
+/// The strength of a piece of evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// It does nothing alone.
+    /// Never enough without stronger evidence.
     Weak = 1,
-    /// It needs another sign beside it.
+    /// Enough with a second piece of evidence.
     Middling = 2,
-    /// It suffices.
+    /// Enough alone.
     Strong = 3,
 }
 
-/// One sign, with the place where it stands.
+/// One piece of evidence, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    /// What tells.
+    /// Its kind.
     pub sign: Sign,
-    /// How much it weighs.
+    /// Its strength.
     pub weight: Weight,
-    /// The part that it speaks for; nothing when it speaks for RocketMQ only.
+    /// The role that it suggests; `None` if it suggests only RocketMQ in general.
     pub role: Option<Role>,
-    /// What was seen, as a clause: ``its command starts `mqbroker` ``.
+    /// A description, as a clause: ``its command runs `mqbroker` ``.
     pub text: Sentence,
-    /// Where it stands.
+    /// The location of the field that it comes from.
     pub location: Option<Location>,
 }
 
-/// What the signs of a container come to.
+/// The classification of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It runs these parts: more than one only when its command starts them, or when it has the ports of both.
+    /// It runs these roles. There are several only if its command starts several, or if it has the ports of both a name
+    /// server and a broker.
     Roles(Vec<Role>),
-    /// It is of RocketMQ, but nothing tells which part it runs.
+    /// It belongs to RocketMQ, but its role is unknown.
     Unsure,
-    /// It is not known to be of RocketMQ.
+    /// It is not known to belong to RocketMQ.
     Stranger,
 }
 
-/// Weighs the signs of one container.
+/// Classifies a container by its evidence.
 pub fn weigh(evidence: &[Evidence]) -> Verdict {
-    let strong = evidence.iter().filter(|sign| sign.weight == Weight::Strong).filter_map(|sign| sign.role);
+    let strong = evidence.iter().filter(|item| item.weight == Weight::Strong).filter_map(|item| item.role);
     let mut certain: Vec<Role> = Vec::new();
     for role in strong {
         if !certain.contains(&role) {
@@ -86,49 +87,49 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
     if !certain.is_empty() {
         return Verdict::Roles(certain);
     }
-    if !evidence.iter().any(|sign| sign.weight == Weight::Middling) {
+    if !evidence.iter().any(|item| item.weight == Weight::Middling) {
         return Verdict::Stranger;
     }
-    let supports = |role| evidence.iter().filter(|sign| sign.role.is_none_or(|own| own == role)).count();
-    match favourite(evidence) {
+    let supports = |role| evidence.iter().filter(|item| item.role.is_none_or(|suggested| suggested == role)).count();
+    match best_supported_role(evidence) {
         Some(role) if supports(role) > 1 => Verdict::Roles(vec![role]),
         None if is_all_in_one(evidence) => Verdict::Roles(vec![Role::NameServer, Role::Broker]),
         _ => Verdict::Unsure,
     }
 }
 
-/// Returns true where only ports tell, and they are those of a name server and of a broker.
+/// Returns true if only ports suggest a role, and they include those of a name server and of a broker.
 fn is_all_in_one(evidence: &[Evidence]) -> bool {
-    let mut telling = evidence.iter().filter(|sign| sign.role.is_some());
-    let has = |role| evidence.iter().any(|sign| sign.role == Some(role));
-    telling.all(|sign| sign.sign == Sign::Port) && has(Role::NameServer) && has(Role::Broker)
+    let mut relevant = evidence.iter().filter(|item| item.role.is_some());
+    let has = |role| evidence.iter().any(|item| item.role == Some(role));
+    relevant.all(|item| item.sign == Sign::Port) && has(Role::NameServer) && has(Role::Broker)
 }
 
-/// Returns the role for which most speaks; nothing when two are equal.
-fn favourite(evidence: &[Evidence]) -> Option<Role> {
-    // One ConfigMap with the files of several parts is mounted by all of them.
-    let is_shared = evidence.iter().filter(|sign| sign.sign == Sign::Config).count() > 1;
-    let telling = || evidence.iter().filter(|sign| !is_shared || sign.sign != Sign::Config);
-    let sum = |role| telling().filter(|sign| sign.role == Some(role)).map(|sign| sign.weight as u32).sum::<u32>();
-    let most = Role::ALL.iter().copied().map(sum).max()?;
-    let mut first = Role::ALL.iter().copied().filter(|role| sum(*role) == most);
-    first.next().filter(|_| first.next().is_none())
+/// Returns the role with the most evidence; `None` on a tie.
+fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
+    // Several roles often mount one ConfigMap with all their files, which then identifies none of them.
+    let is_shared = evidence.iter().filter(|item| item.sign == Sign::Config).count() > 1;
+    let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != Sign::Config);
+    let sum = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();
+    let highest = Role::ALL.iter().copied().map(sum).max()?;
+    let mut best = Role::ALL.iter().copied().filter(|role| sum(*role) == highest);
+    best.next().filter(|_| best.next().is_none())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn sign(weight: Weight, role: Option<Role>) -> Evidence {
+    fn piece(weight: Weight, role: Option<Role>) -> Evidence {
         Evidence { sign: Sign::Name, weight, role, text: Sentence::default(), location: None }
     }
 
     #[test]
-    fn no_number_of_weak_signs_suffices() {
+    fn weak_evidence_is_never_enough() {
         use Weight::{Middling, Strong, Weak};
         let (broker, proxy) = (Some(Role::Broker), Some(Role::Proxy));
         let roles = |roles: &[Role]| Verdict::Roles(roles.to_vec());
-        for (signs, want) in [
+        for (pieces, want) in [
             (&[][..], Verdict::Stranger),
             (&[(Weak, broker), (Weak, broker), (Weak, broker), (Weak, None)], Verdict::Stranger),
             (&[(Middling, None)], Verdict::Unsure),
@@ -142,8 +143,8 @@ mod tests {
             (&[(Strong, broker), (Middling, proxy), (Weak, proxy)], roles(&[Role::Broker])),
             (&[(Strong, proxy), (Strong, broker), (Strong, proxy)], roles(&[Role::Proxy, Role::Broker])),
         ] {
-            let evidence: Vec<Evidence> = signs.iter().map(|(weight, role)| sign(*weight, *role)).collect();
-            assert_eq!(weigh(&evidence), want, "{signs:?}");
+            let evidence: Vec<Evidence> = pieces.iter().map(|(weight, role)| piece(*weight, *role)).collect();
+            assert_eq!(weigh(&evidence), want, "{pieces:?}");
         }
     }
 }

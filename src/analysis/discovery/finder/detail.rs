@@ -1,4 +1,5 @@
-//! How much of a workload a [`Finder`](super::Finder) keeps. `plan` holds two large inputs at once, so it asks for less.
+//! How much of a workload a [`Finder`](super::Finder) keeps.
+//! `plan` holds two large inputs at once, so it asks for less.
 
 use crate::analysis::discovery::{Container, Workload};
 use crate::diagnostic::Sentence;

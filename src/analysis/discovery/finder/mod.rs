@@ -1,33 +1,36 @@
-//! Looks at objects one after another and puts together what they tell.
+//! Collects facts from one object at a time, and combines them into the inventory.
 
 use crate::diagnostic::{Sentence, say};
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::autoscaler::Autoscaler;
 use super::by_namespace::ByNamespace;
 use super::config::{Config, ConfigMap, FileId};
-use super::container::{Around, Container, fact};
+use super::container::{Container, PodContext};
 use super::evidence::{Evidence, Sign, Weight};
+use super::fact::fact;
 use super::files::Files;
 use super::live::{self, Live};
 use super::network::{Budget, Ingress, Service};
-use super::operated::{OPERATOR, Operated};
+use super::operator::{OPERATOR, Operated};
 use super::pinned::NodeVolumes;
-use super::scaler::Scaler;
-use super::traits::Traits;
-use super::volume::{self, Volume, VolumeSource};
-use super::{Environment, Found, Place, Workload, scaler, store};
+use super::volume::{self, VolumeSource};
+use super::workload::index_by_mounted_map;
+use super::workload_facts::WorkloadFacts;
+use super::{Environment, Found, Place, Workload, autoscaler, store};
 use crate::cluster::{Fact, Role};
 use crate::k8s::documents::{self, Document, Identity, Object, Origin};
+use crate::k8s::view::PodSpec;
 use crate::yaml::{FieldPath, Node};
 
+mod components;
 mod detail;
 mod missing;
-mod parts;
 mod sidecar;
 
 pub(crate) use detail::Detail;
 
-/// Looks at the objects of a stream, one after another.
+/// Builds the inventory from documents that it receives one at a time.
 #[derive(Debug, Default)]
 pub struct Finder {
     candidates: Vec<Candidate>,
@@ -36,21 +39,21 @@ pub struct Finder {
     budgets: Vec<Budget>,
     maps: Vec<(Place, Identity)>,
     node_volumes: NodeVolumes,
-    /// The claims that stand by themselves, with what they ask for.
-    claims: Claims,
-    scalers: Vec<Scaler>,
+    /// The requested size of each standalone PVC.
+    claims: ClaimSizes,
+    autoscalers: Vec<Autoscaler>,
     betas: Vec<(Fact<String>, Identity)>,
     disks: BTreeSet<String>,
     node_ports: BTreeMap<u16, Identity>,
-    traits: BTreeMap<Place, Traits>,
+    workload_facts: BTreeMap<Place, WorkloadFacts>,
     live: Live,
     detail: Detail,
 }
 
-/// By namespace and name.
-type Claims = BTreeMap<(Option<String>, String), Fact<u64>>;
+/// PVC sizes by namespace and name.
+type ClaimSizes = BTreeMap<(Option<String>, String), Fact<u64>>;
 
-/// A workload that can be of RocketMQ.
+/// A workload that may belong to RocketMQ.
 #[derive(Clone, Debug)]
 struct Candidate {
     workload: Workload,
@@ -59,30 +62,30 @@ struct Candidate {
 }
 
 impl Finder {
-    /// Returns a finder that keeps only so much detail.
+    /// Returns a finder that keeps only this level of detail.
     pub(crate) fn with(detail: Detail) -> Self {
         Self { detail, ..Self::default() }
     }
 
-    /// Allocates room for so many workloads and Services, so that their lists need not grow.
+    /// Preallocates for this many workloads and Services.
     pub(crate) fn reserve(&mut self, workloads: usize, services: usize) {
         self.candidates.reserve_exact(workloads);
         self.services.reserve_exact(services);
     }
 
-    /// Looks at the objects of a document; `number` is that by which it is asked for again.
+    /// Adds the objects of a document. `number` is the index by which [`Finder::finish`] may request it again.
     pub fn look(&mut self, number: usize, document: &Document<'_>, node: &Node) {
         let origin = Origin::of(document, node);
         for object in documents::objects(node) {
-            self.object(Place { document: number, path: object.path.clone() }, &origin, &object);
+            self.add_object(Place { document: number, path: object.path.clone() }, &origin, &object);
         }
     }
 
-    fn object(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
+    fn add_object(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
         let identity = &object.identity;
-        self.live.look(object);
+        self.live.add(object);
         let version =
-            object.node.get("apiVersion").filter(|version| version.as_str().is_some_and(|it| it.contains("beta")));
+            object.node.get("apiVersion").filter(|version| version.as_str().is_some_and(|text| text.contains("beta")));
         self.betas.extend(version.and_then(|version| {
             let name = version.as_str()?.to_owned();
             Some((fact(name, &FieldPath::from(["apiVersion"]), version), identity.clone()))
@@ -90,60 +93,54 @@ impl Finder {
         if identity.is_kind("", "ConfigMap") || ConfigMap::lacks_kind(object.node) {
             self.maps.push((place, identity.clone()));
         } else if identity.is_kind("", "Service") {
-            self.service(Service::of(place, identity.clone(), object.node));
+            self.add_service(Service::new(place, identity.clone(), object.node));
         } else if Ingress::KINDS.contains(&identity.kind.as_str()) {
-            self.ingresses.push(Ingress::of(place, identity.clone(), object.node));
+            self.ingresses.push(Ingress::new(place, identity.clone(), object.node));
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let provisioner = object.node.get("provisioner").and_then(Node::as_str).unwrap_or_default();
             let is_disk = store::DISKS.iter().any(|word| provisioner.contains(word));
             self.disks.extend(is_disk.then(|| identity.name.clone()));
         } else if identity.is_kind("policy", "PodDisruptionBudget") {
-            self.budgets.push(Budget::of(identity.clone(), object.node));
+            self.budgets.push(Budget::new(identity.clone(), object.node));
         } else if identity.is_kind("", "PersistentVolume") {
             self.node_volumes.add(object.node);
         } else if identity.is_kind("", "PersistentVolumeClaim") {
-            let size = object.node.get("spec").and_then(volume::claimed);
+            let size = object.node.get("spec").and_then(volume::requested_size);
             self.claims.extend(size.map(|size| ((identity.namespace.clone(), identity.name.clone()), size)));
         } else if identity.is_kind("autoscaling", "HorizontalPodAutoscaler") {
-            self.scalers.extend(Scaler::of(identity.clone(), object.node));
+            self.autoscalers.extend(Autoscaler::new(identity.clone(), object.node));
         } else {
-            self.workload(place, origin, object);
+            self.add_workload(place, origin, object);
         }
     }
 
-    fn service(&mut self, service: Service) {
+    fn add_service(&mut self, service: Service) {
         for port in service.ports.iter().filter_map(|port| port.node_port.as_ref()) {
             self.node_ports.entry(port.value).or_insert_with(|| service.identity.clone());
         }
         self.services.push(self.detail.trim(service));
     }
 
-    fn workload(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
-        let pod = Workload::pod(object);
-        let operated = if pod.is_none() { Operated::of(object) } else { None };
-        let resource = operated.as_ref().map(|operated| resource(object, operated.role));
+    fn add_workload(&mut self, place: Place, origin: &Origin, object: &Object<'_>) {
+        let pod = Workload::pod_template(object);
+        let operated = if pod.is_none() { Operated::from_object(object) } else { None };
+        let resource = operated.as_ref().map(|operated| resource_evidence(object, operated.role));
         if pod.is_none() && resource.is_none() {
             return;
         }
-        // A resource of the operator has the fields of a Pod.
+        // An operator resource has Pod fields such as `volumes` directly in its spec.
         let (path, pod) = pod.unwrap_or((place.path.clone(), object.node));
-        let spec = pod.get("spec").unwrap_or(pod);
+        let spec = PodSpec::new(pod.get("spec").unwrap_or(pod));
         let volumes = volume::volumes(object.node, spec);
-        let around = Around {
-            volumes: &volumes,
-            workload: &object.identity.name,
-            init: spec.items("initContainers"),
-            user: store::user(spec),
-        };
+        let pod_context = PodContext { volumes: &volumes, workload: &object.identity.name, spec };
         let list = path.key("spec").key("containers");
-        let nodes = spec.items("containers");
-        let containers = nodes.iter().enumerate().map(|(i, node)| Container::of(node, list.clone().index(i), &around));
+        let containers = spec
+            .containers()
+            .enumerate()
+            .map(|(index, node)| Container::new(node, list.clone().index(index), &pod_context));
         let mut containers: Vec<Container> = containers.filter(|container| container.is_candidate(&volumes)).collect();
-        // People come through it to the others.
-        if nodes
-            .iter()
-            .any(|node| node.get("image").and_then(Node::as_str).is_some_and(|image| image.contains("oauth")))
-        {
+        // An OAuth proxy sidecar authenticates the users of the other containers.
+        if spec.containers().any(|container| container.image().is_some_and(|image| image.contains("oauth"))) {
             for container in &mut containers {
                 container.asks_for_login = true;
             }
@@ -154,11 +151,11 @@ impl Finder {
         let environments = containers.iter().map(|container| &container.environment);
         let environments = environments.chain(operated.iter().map(|operated| &operated.environment));
         let variables = environments.flat_map(Environment::config_maps).cloned().collect();
-        // Of the volumes of such a resource, only the operator knows where they are mounted.
+        // The operator decides where the volumes of its resources are mounted, so their ConfigMaps are ignored.
         let volumes =
             volumes.into_iter().filter(|volume| operated.is_none() || volume.config_maps().is_empty()).collect();
-        self.traits.insert(place.clone(), Traits::new(object.node, spec));
-        let mut workload = Workload { variables, ..Workload::of(object, place, pod, volumes, operated) };
+        self.workload_facts.insert(place.clone(), WorkloadFacts::new(object.node, spec));
+        let mut workload = Workload { variables, ..Workload::new(object, place, pod, volumes, operated) };
         workload.template = origin.template().map(str::to_owned);
         self.detail.reduce(&mut workload, &mut containers);
         containers.shrink_to_fit();
@@ -166,8 +163,8 @@ impl Finder {
         self.candidates.push(self.detail.trim(Candidate { workload, containers, resource }));
     }
 
-    /// Leaves out what other workloads of the stream have made: `kubectl get all` prints these too.
-    fn leave_owned(&mut self) {
+    /// Removes objects that another workload in the input owns. `kubectl get all` prints Pods and `ReplicaSets` too.
+    fn remove_owned(&mut self) {
         let name = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
         let all: BTreeSet<_> = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect();
         self.candidates.retain(|Candidate { workload, .. }| {
@@ -176,14 +173,14 @@ impl Finder {
         });
     }
 
-    /// Puts together what was seen; `read` reads a document again, for the `ConfigMaps` in it that matter.
+    /// Builds the inventory. `read` must return a document by its index; it is called for the `ConfigMaps` in use.
     pub fn finish(mut self, read: &mut dyn FnMut(usize) -> Option<Node>) -> Found {
-        self.leave_owned();
-        scaler::scale(&self.scalers, self.candidates.iter_mut().map(|candidate| &mut candidate.workload));
+        self.remove_owned();
+        autoscaler::scale(&self.autoscalers, self.candidates.iter_mut().map(|candidate| &mut candidate.workload));
         let workloads = self.candidates.iter().map(|candidate| &candidate.workload);
-        let config_maps = config_maps(&self::used(workloads), &self.maps, self.detail, read);
+        let config_maps = read_config_maps(&index_by_used_map(workloads), &self.maps, self.detail, read);
         self.services.shrink_to_fit();
-        let mut found = Found {
+        let mut inventory = Found {
             services: self.services,
             ingresses: self.ingresses,
             budgets: self.budgets,
@@ -191,103 +188,93 @@ impl Finder {
             disks: self.disks,
             node_ports: self.node_ports,
             node_volumes: self.node_volumes,
-            traits: self.traits,
+            workload_facts: self.workload_facts,
             live: self.live,
             ..Found::default()
         };
-        let files = Files::of(&config_maps);
-        found.parts.reserve_exact(self.candidates.len());
+        let files = Files::new(&config_maps);
+        inventory.parts.reserve_exact(self.candidates.len());
         let mut count = 0;
         // Collecting reuses the allocation of the candidates.
         let workloads = self.candidates.into_iter().filter_map(|candidate| {
-            let (workload, mut parts) = parts::recognise(candidate, count, &files, &mut found.unsure);
+            let (workload, mut parts) = components::recognise(candidate, count, &files, &mut inventory.unsure);
             if parts.is_empty() {
                 return None;
             }
             if self.detail != Detail::Full {
-                for part in &mut parts {
-                    part.evidence = Vec::new();
+                for component in &mut parts {
+                    component.evidence = Vec::new();
                 }
             }
-            found.parts.extend(parts);
+            inventory.parts.extend(parts);
             count += 1;
             Some(workload)
         });
-        found.workloads = workloads.collect();
-        found.workloads.shrink_to_fit();
+        inventory.workloads = workloads.collect();
+        inventory.workloads.shrink_to_fit();
         drop(files);
-        for workload in &mut found.workloads {
-            measure(workload, &self.claims);
+        for workload in &mut inventory.workloads {
+            set_claim_sizes(workload, &self.claims);
         }
-        let (used, mounting) = (used(found.workloads.iter()), mounting(found.workloads.iter()));
+        let (used, mounting) =
+            (index_by_used_map(inventory.workloads.iter()), index_by_mounted_map(inventory.workloads.iter()));
         let mounted: Vec<bool> = config_maps.iter().map(|map| is_mounted(&used, &map.identity)).collect();
-        found.config_maps = config_maps;
-        found.forget(&mounted);
-        let is_unread = |(_, identity): &&(Place, Identity)| !is_mounted(&mounting, identity);
-        found.unmounted = self.maps.iter().filter(is_unread).map(|(place, _)| place.clone()).collect();
-        let loss = |workload| found.parts_of(workload).find_map(|part| found.loss(part, workload));
-        let losses: Vec<Option<Sentence>> = found.workloads.iter().map(loss).collect();
-        for (workload, loss) in found.workloads.iter_mut().zip(losses) {
+        inventory.config_maps = config_maps;
+        inventory.retain_config_maps(&mounted);
+        let is_unmounted = |(_, identity): &&(Place, Identity)| !is_mounted(&mounting, identity);
+        inventory.unmounted = self.maps.iter().filter(is_unmounted).map(|(place, _)| place.clone()).collect();
+        let loss = |workload| inventory.parts_of(workload).find_map(|component| inventory.loss(component, workload));
+        let losses: Vec<Option<Sentence>> = inventory.workloads.iter().map(loss).collect();
+        for (workload, loss) in inventory.workloads.iter_mut().zip(losses) {
             workload.loss = loss;
         }
-        found
+        inventory
     }
 }
 
-/// Returns the sign of a resource of the operator.
-fn resource(object: &Object<'_>, role: Role) -> Evidence {
+/// Returns the evidence that an object is a resource of the RocketMQ operator.
+fn resource_evidence(object: &Object<'_>, role: Role) -> Evidence {
     let location = object.node.get("kind").and_then(|kind| kind.location);
     let text = say!("it is a `{}` of the group `{}`", object.identity.kind, OPERATOR);
     Evidence { sign: Sign::Resource, weight: Weight::Strong, role: Some(role), text, location }
 }
 
-/// Returns workloads by the names of the `ConfigMaps` that they mount.
-pub(super) fn mounting<'a>(workloads: impl Iterator<Item = &'a Workload>) -> ByNamespace {
-    let mut mounting = ByNamespace::default();
-    for (number, workload) in workloads.enumerate() {
-        for source in workload.volumes.iter().flat_map(Volume::config_maps) {
-            mounting.add(workload.identity.namespace.as_deref(), &source.name, number);
-        }
-    }
-    mounting
-}
-
-/// Returns workloads by the names of all `ConfigMaps` that they read, as files or as variables.
-fn used<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone) -> ByNamespace {
-    let mut used = mounting(workloads.clone());
-    for (number, workload) in workloads.enumerate() {
+/// Indexes workloads by the names of all `ConfigMaps` that they read, as files or as environment variables.
+fn index_by_used_map<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone) -> ByNamespace {
+    let mut used = index_by_mounted_map(workloads.clone());
+    for (index, workload) in workloads.enumerate() {
         for name in &workload.variables {
-            used.add(workload.identity.namespace.as_deref(), name, number);
+            used.add(workload.identity.namespace.as_deref(), name, index);
         }
     }
     used
 }
 
 fn is_mounted(mounting: &ByNamespace, map: &Identity) -> bool {
-    mounting.of(map.namespace.as_deref(), [map.name.clone()]).next().is_some()
+    mounting.get(map.namespace.as_deref(), [map.name.clone()]).next().is_some()
 }
 
-/// Reads the `ConfigMaps` that are mounted.
-fn config_maps(
+/// Reads the `ConfigMaps` that the workloads use.
+fn read_config_maps(
     mounting: &ByNamespace,
     maps: &[(Place, Identity)],
     detail: Detail,
     read: &mut dyn FnMut(usize) -> Option<Node>,
 ) -> Vec<ConfigMap> {
-    let wanted: Vec<&(Place, Identity)> = maps.iter().filter(|(_, identity)| is_mounted(mounting, identity)).collect();
-    let mut found = Vec::with_capacity(wanted.len());
-    for of_document in wanted.chunk_by(|(one, _), (other, _)| one.document == other.document) {
-        let Some(document) = of_document.first().and_then(|(place, _)| read(place.document)) else { continue };
-        for (place, identity) in of_document {
+    let used: Vec<&(Place, Identity)> = maps.iter().filter(|(_, identity)| is_mounted(mounting, identity)).collect();
+    let mut config_maps = Vec::with_capacity(used.len());
+    for in_document in used.chunk_by(|(left, _), (right, _)| left.document == right.document) {
+        let Some(document) = in_document.first().and_then(|(place, _)| read(place.document)) else { continue };
+        for (place, identity) in in_document {
             let Some(node) = document.at(&place.path) else { continue };
-            found.push(detail.trim(ConfigMap::of(place.clone(), identity.clone(), node)));
+            config_maps.push(detail.trim(ConfigMap::of(place.clone(), identity.clone(), node)));
         }
     }
-    found
+    config_maps
 }
 
-/// Gives each volume the size of the claim that it names.
-fn measure(workload: &mut Workload, claims: &Claims) {
+/// Sets the size of each volume that refers to a standalone PVC.
+fn set_claim_sizes(workload: &mut Workload, claims: &ClaimSizes) {
     for volume in &mut workload.volumes {
         if let VolumeSource::Claim(Some(name)) = &volume.source {
             volume.claim_size = claims.get(&(workload.identity.namespace.clone(), name.clone())).cloned();
@@ -296,21 +283,21 @@ fn measure(workload: &mut Workload, claims: &Claims) {
 }
 
 impl Found {
-    /// Drops the `ConfigMaps` that no part mounts.
-    fn forget(&mut self, mounted: &[bool]) {
+    /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest.
+    fn retain_config_maps(&mut self, mounted: &[bool]) {
         let mut count = 0;
-        let number = |is_kept: &bool| {
+        let new_index = |is_kept: &bool| {
             count += usize::from(*is_kept);
             count - usize::from(*is_kept)
         };
-        let before: Vec<usize> = mounted.iter().map(number).collect();
-        for part in &mut self.parts {
-            let read = match &mut part.config {
+        let new_indexes: Vec<usize> = mounted.iter().map(new_index).collect();
+        for component in &mut self.parts {
+            let read = match &mut component.config {
                 Config::Files(files) => files.as_mut_slice(),
                 Config::None | Config::Unknown(_) => &mut [],
             };
-            for file in read.iter_mut().chain(&mut part.mounted).filter(|file| **file != FileId::SHIPPED) {
-                file.map = before.get(file.map).copied().unwrap_or_default();
+            for file in read.iter_mut().chain(&mut component.mounted).filter(|file| **file != FileId::SHIPPED) {
+                file.map = new_indexes.get(file.map).copied().unwrap_or_default();
             }
         }
         let mut kept = mounted.iter();

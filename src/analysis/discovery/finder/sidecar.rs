@@ -6,15 +6,17 @@ use crate::cluster::Role;
 
 const SERVERS: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
 
-/// Returns for each container of a Pod the roles that it does not run, even if its evidence points to them.
+/// Returns, for each container of a Pod, the roles that it does not run even if its evidence suggests them.
 pub(super) fn excluded_roles(pod: &[Container]) -> Vec<Vec<Role>> {
     let (mut by_command, mut certain) = (Vec::new(), Vec::new());
-    for sign in pod.iter().flat_map(|container| &container.evidence).filter(|sign| sign.weight == Weight::Strong) {
-        by_command.extend(sign.role.filter(|role| sign.sign == Sign::Command && !by_command.contains(role)));
-        certain.extend(sign.role.filter(|role| !certain.contains(role)));
+    for evidence in
+        pod.iter().flat_map(|container| &container.evidence).filter(|evidence| evidence.weight == Weight::Strong)
+    {
+        by_command.extend(evidence.role.filter(|role| evidence.sign == Sign::Command && !by_command.contains(role)));
+        certain.extend(evidence.role.filter(|role| !certain.contains(role)));
     }
     let excluded = |container: &Container| {
-        let has_rocketmq_image = container.evidence.iter().any(|sign| sign.sign == Sign::Image);
+        let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == Sign::Image);
         match (has_rocketmq_image, container.start.has_command) {
             _ if !container.start.programs.is_empty() => Vec::new(),
             _ if is_exporter(container) && pod.len() > 1 => SERVERS.into(),

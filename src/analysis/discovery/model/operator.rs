@@ -1,11 +1,11 @@
-//! What the RocketMQ operator makes of its resources.
+//! The model of brokers that the RocketMQ operator manages.
 
 use crate::analysis::discovery::{MOST_PODS, Operated, Workload};
 use crate::cluster::model::{Acknowledged, Brokers, Team};
 use crate::diagnostic::Sentence;
 use crate::values::{Exposure, Mode, PersistenceType};
 
-/// Returns the brokers that the RocketMQ operator makes: it keeps them on different nodes only when it is told to.
+/// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
 pub(super) fn brokers(workload: &Workload, operated: &Operated) -> Brokers {
     let why = || Sentence::from("the operator writes it");
     let team = |group| {

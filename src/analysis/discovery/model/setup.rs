@@ -1,8 +1,8 @@
-//! Manifests and their live status → [`Setup`].
+//! Builds a [`Setup`] from manifests and their live status.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Lineup, Manifests};
+use super::{BrokerGroups, ModelBuilder};
 use crate::analysis::discovery::live::{self, LivePod};
 use crate::analysis::discovery::{Found, Workload};
 use crate::analysis::survival::{Assumption, Premise, Setup, Shortfall, Status};
@@ -15,27 +15,37 @@ impl Setup {
     /// Reads manifests. Unlike [`Model::of_manifests`], this also uses the status of Pods, workloads and Nodes.
     ///
     /// `clusters` lists the workloads of each independent cluster, if there are several.
-    pub(crate) fn of_manifests(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
-        let workloads = |role| found.parts.iter().filter(move |it| it.role == role).filter_map(|it| found.workload(it));
-        let mut setup = Self::from(Model::of_manifests(found, sources));
-        setup.has_coordinator = workloads(Role::Broker).all(|workload| found.has_coordinator(workload));
+    pub(crate) fn of_manifests(inventory: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
+        let workloads = |role| {
+            inventory
+                .parts
+                .iter()
+                .filter(move |component| component.role == role)
+                .filter_map(|component| inventory.workload(component))
+        };
+        let mut setup = Self::from(Model::of_manifests(inventory, sources));
+        setup.has_coordinator = workloads(Role::Broker).all(|workload| inventory.has_coordinator(workload));
         let has_node_port = |workload: &&Workload| {
-            found.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.word())
+            inventory.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.word())
         };
         let exposed = workloads(Role::Proxy).filter(has_node_port).map(|workload| &workload.identity.name);
         setup.assumptions.extend(Assumption::about(Premise::ProxyAddress, exposed));
 
-        let mut reader = Reader::new(found);
+        let mut reader = StatusReader::new(inventory);
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
-        for workload in found.workloads.iter().filter(|one| found.parts_of(one).any(|part| is_server(part.role))) {
-            reader.workload(workload);
+        for workload in inventory
+            .workloads
+            .iter()
+            .filter(|workload| inventory.parts_of(workload).any(|component| is_server(component.role)))
+        {
+            reader.add_workload(workload);
         }
-        rename(&mut setup.model, &reader.real_names);
-        for (workloads, mut model) in clusters.iter().zip(cluster_models(found, sources, clusters)) {
-            rename(&mut model, &reader.real_names);
+        rename_pods(&mut setup.model, &reader.real_names);
+        for (workloads, mut model) in clusters.iter().zip(cluster_models(inventory, sources, clusters)) {
+            rename_pods(&mut model, &reader.real_names);
             setup
                 .clusters
-                .push((found.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
+                .push((inventory.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
         }
         setup.status = reader.status;
         setup
@@ -43,43 +53,43 @@ impl Setup {
 }
 
 /// Returns one model for each sorted list of workload indexes.
-fn cluster_models(found: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
+fn cluster_models(inventory: &Found, sources: &Sources, clusters: &[Vec<usize>]) -> Vec<Model> {
     if clusters.is_empty() {
         return Vec::new();
     }
-    let manifests = Manifests { found, sources, lineup: Lineup::of(found) };
+    let builder = ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) };
     let parts = |workload: &usize| {
-        let first = |workload: usize| found.parts.partition_point(|part| part.workload < workload);
+        let first = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
         first(*workload)..first(workload + 1)
     };
-    clusters.iter().map(|cluster| manifests.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
+    clusters.iter().map(|cluster| builder.model(&cluster.iter().flat_map(parts).collect::<Vec<_>>())).collect()
 }
 
 /// Namespace, kind and name.
 type Key = (Option<String>, String, String);
 
-struct Reader<'a> {
-    found: &'a Found,
+struct StatusReader<'a> {
+    inventory: &'a Found,
     /// Each Pod under its own name and under those of its owners.
     pods: BTreeMap<Key, Vec<&'a LivePod>>,
     unready_nodes: BTreeSet<&'a str>,
-    /// The real name of each Pod that the model only numbers, as it does those of a Deployment.
+    /// The real name of each Pod that the model only numbers, such as those of a Deployment.
     real_names: BTreeMap<String, String>,
     seen: BTreeSet<String>,
     status: Status,
 }
 
-impl<'a> Reader<'a> {
-    fn new(found: &'a Found) -> Self {
+impl<'a> StatusReader<'a> {
+    fn new(inventory: &'a Found) -> Self {
         let mut pods: BTreeMap<Key, Vec<&LivePod>> = BTreeMap::new();
-        for pod in &found.live.pods {
+        for pod in &inventory.live.pods {
             for (kind, name) in pod.owner.iter().flat_map(live::owners).chain([("Pod".to_owned(), pod.name.clone())]) {
                 pods.entry((pod.namespace.clone(), kind, name)).or_default().push(pod);
             }
         }
-        let nodes = &found.live.nodes;
+        let nodes = &inventory.live.nodes;
         Self {
-            found,
+            inventory,
             pods,
             unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect(),
             real_names: BTreeMap::new(),
@@ -107,11 +117,11 @@ impl<'a> Reader<'a> {
         ordinals.map(|_| owned.next()).collect()
     }
 
-    fn workload(&mut self, workload: &Workload) {
+    fn add_workload(&mut self, workload: &Workload) {
         let (mut candidates, mut accounted) = (Vec::new(), 0);
         for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {
             let numbered = workload.pod_name(ordinal);
-            // The model does not tell Pods of one name in two namespaces apart, so their nodes stay unknown.
+            // The model cannot distinguish Pods with one name in two namespaces, so their nodes stay unknown.
             let is_unique = self.seen.insert(numbered.clone());
             let name = match pod.filter(|pod| is_unique && pod.name != numbered) {
                 Some(pod) => self.real_names.entry(numbered).or_insert_with(|| pod.name.clone()).clone(),
@@ -128,7 +138,7 @@ impl<'a> Reader<'a> {
                 candidates.push(name);
             }
         }
-        let Some(ready) = self.found.ready_replicas(workload) else { return };
+        let Some(ready) = self.inventory.ready_replicas(workload) else { return };
         let missing = usize::try_from(workload.count().saturating_sub(ready)).unwrap_or(usize::MAX);
         let count = missing.saturating_sub(accounted);
         if count >= candidates.len() {
@@ -139,7 +149,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn rename(model: &mut Model, real_names: &BTreeMap<String, String>) {
+fn rename_pods(model: &mut Model, real_names: &BTreeMap<String, String>) {
     let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
     let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
     let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);

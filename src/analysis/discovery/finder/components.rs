@@ -1,16 +1,16 @@
-//! Decides from the evidence which containers of a workload are parts of RocketMQ.
+//! Decides from the evidence which containers of a workload are RocketMQ components.
 
 use std::collections::BTreeSet;
 
 use super::{Candidate, sidecar};
-use crate::analysis::discovery::container::ToldConfig;
+use crate::analysis::discovery::container::ConfigArg;
 use crate::analysis::discovery::evidence::{Evidence, Sign, Verdict, Weight, weigh};
-use crate::analysis::discovery::files::{Files, TellingFile};
+use crate::analysis::discovery::files::{CandidateFile, Files};
 use crate::analysis::discovery::{Config, ConfigMap, Container, Part, Unsure, Workload};
 use crate::cluster::Role;
 use crate::diagnostic::{Sentence, say};
 
-/// Returns a workload with its parts, which refer to it as `index`.
+/// Returns a workload with its components, which refer to it by `index`. Unclassified containers are added to `unsure`.
 pub(super) fn recognise(
     candidate: Candidate,
     index: usize,
@@ -20,7 +20,7 @@ pub(super) fn recognise(
     let Candidate { mut workload, containers, resource } = candidate;
     if let Some(mut operated) = workload.operated.take() {
         operated.environment.complete(&workload, files);
-        operated.memory.take_heap(operated.environment.heap_options(operated.role, operated.image.as_deref()));
+        operated.memory.set_heap(operated.environment.heap_options(operated.role, operated.image.as_deref()));
         workload.operated = Some(operated);
     }
     let mut parts = Vec::new();
@@ -45,7 +45,7 @@ pub(super) fn recognise(
     for (mut container, excluded) in containers.into_iter().zip(excluded) {
         let mut evidence = std::mem::take(&mut container.evidence);
         let mounted = files.mounted(&container, &workload);
-        evidence.extend(config_signs(&mounted, files.maps));
+        evidence.extend(config_evidence(&mounted, files.maps));
         match weigh(&evidence) {
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
@@ -58,16 +58,19 @@ pub(super) fn recognise(
             }),
             Verdict::Roles(roles) => {
                 container.complete(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
-                let part = |role| part(role, index, &container, &evidence, &workload, files);
-                let own = |role| mounted.iter().filter(move |(own, ..)| *own == role).map(|(_, file, _)| *file);
-                parts.extend(roles.into_iter().map(|role| Part { mounted: own(role).collect(), ..part(role) }));
+                let component = |role| new_component(role, index, &container, &evidence, &workload, files);
+                let mounted_for =
+                    |role| mounted.iter().filter(move |(other, ..)| *other == role).map(|(_, file, _)| *file);
+                parts.extend(
+                    roles.into_iter().map(|role| Part { mounted: mounted_for(role).collect(), ..component(role) }),
+                );
             }
         }
     }
     (workload, parts)
 }
 
-fn part(
+fn new_component(
     role: Role,
     workload: usize,
     container: &Container,
@@ -77,39 +80,39 @@ fn part(
 ) -> Part {
     let program = container.start.programs.iter().position(|program| program.role == role);
     let target = container.targets.get(program.unwrap_or_default());
-    let signs = evidence.iter().filter(|sign| sign.role.is_none_or(|own| own == role));
+    let relevant = evidence.iter().filter(|evidence| evidence.role.is_none_or(|other| other == role));
     Part {
         role,
         workload,
         container: Some(container.clone()),
-        evidence: signs.cloned().collect(),
-        config: target.map_or(Config::None, |target| files.read(target, owner)),
+        evidence: relevant.cloned().collect(),
+        config: target.map_or(Config::None, |target| files.resolve(target, owner)),
         mounted: Vec::new(),
-        can_read_mounted: matches!(target, Some(ToldConfig::Unknown(_) | ToldConfig::Keys(_))),
+        can_read_mounted: matches!(target, Some(ConfigArg::Unknown(_) | ConfigArg::Keys(_))),
         program,
     }
 }
 
-/// Returns a sign for the first file of each part.
-fn config_signs(mounted: &[&TellingFile], maps: &[ConfigMap]) -> Vec<Evidence> {
+/// Returns evidence for the first mounted config file of each role.
+fn config_evidence(mounted: &[&CandidateFile], maps: &[ConfigMap]) -> Vec<Evidence> {
     let mut roles = BTreeSet::new();
     let first = mounted.iter().filter(|(role, ..)| roles.insert(*role));
     first
         .filter_map(|(role, file, keys)| {
             let map = maps.get(file.map)?;
             let entry = map.entries.get(file.entry)?;
-            let text = say!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, listed(keys));
+            let text = say!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, format_keys(keys));
             let location = entry.text.location;
             Some(Evidence { sign: Sign::Config, weight: Weight::Middling, role: Some(*role), text, location })
         })
         .collect()
 }
 
-/// Returns the first two of several keys.
-fn listed(keys: &[String]) -> Sentence {
+/// Formats the first two keys, and the number of the others.
+fn format_keys(keys: &[String]) -> Sentence {
     match keys {
-        [one, two, rest @ ..] if !rest.is_empty() => say!("`{}`, `{}` and {} more", one, two, rest.len()),
-        [one, two] => say!("`{}` and `{}`", one, two),
+        [first, second, rest @ ..] if !rest.is_empty() => say!("`{}`, `{}` and {} more", first, second, rest.len()),
+        [first, second] => say!("`{}` and `{}`", first, second),
         _ => keys.join(", ").into(),
     }
 }

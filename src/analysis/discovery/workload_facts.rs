@@ -1,26 +1,26 @@
-//! Further facts about a workload that affect what a failure does.
+//! Additional facts about a workload that affect the outcome of a failure.
 
 use super::pinned::{self, HOSTNAME};
 use super::{Found, Selector, Workload, agent, is_rendered};
+use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
 use crate::yaml::{FieldPath, Node};
 
 #[derive(Clone, Debug)]
-pub(super) struct Traits {
+pub(super) struct WorkloadFacts {
     /// The nodes to which node affinity restricts its Pods by name.
     allowed_nodes: Option<Vec<String>>,
-    /// The Pods with which required Pod affinity makes its Pods share a node.
+    /// The selectors of its required Pod affinity by hostname.
     neighbours: Vec<Selector>,
     has_coordinator: bool,
     /// The RocketMQ version of the values from which `rmq` rendered it.
     rendered_version: Option<Version>,
-    /// How many of its Pods are ready, if it has a live status.
+    /// The number of ready Pods, if it has a live status.
     ready: Option<u32>,
 }
 
-impl Traits {
-    /// Reads a workload, given the specification of its Pods.
-    pub(super) fn new(object: &Node, spec: &Node) -> Self {
+impl WorkloadFacts {
+    pub(super) fn new(object: &Node, spec: PodSpec<'_>) -> Self {
         let affinity = spec.at(&FieldPath::from(["affinity", "podAffinity"]));
         let terms = affinity.iter().flat_map(|rules| rules.items("requiredDuringSchedulingIgnoredDuringExecution"));
         let by_node = terms.filter(|term| term.get("topologyKey").and_then(Node::as_str) == Some(HOSTNAME));
@@ -28,16 +28,16 @@ impl Traits {
         Self {
             allowed_nodes: pinned::allowed(spec),
             neighbours: by_node.filter_map(|term| Selector::of(term.get("labelSelector")?)).collect(),
-            has_coordinator: spec.items("containers").iter().any(is_coordinator),
-            rendered_version: version.filter(|_| is_rendered(object)).and_then(|it| Version::parse(it.as_str()?)),
+            has_coordinator: spec.containers().any(is_coordinator),
+            rendered_version: version.filter(|_| is_rendered(object)).and_then(|label| Version::parse(label.as_str()?)),
             ready: object.get("status").and_then(ready_replicas),
         }
     }
 }
 
 /// The second argument of the coordinator lists the features that are switched off.
-fn is_coordinator(container: &Node) -> bool {
-    let words = container.items("command").iter().chain(container.items("args")).filter_map(Node::as_str);
+fn is_coordinator(container: Container<'_>) -> bool {
+    let words = container.command_line().filter_map(Node::as_str);
     match agent::arguments(words.clone()) {
         Some(arguments) => arguments.take(2).eq(["watch", ""]),
         // The form of earlier releases.
@@ -57,25 +57,29 @@ fn ready_replicas(status: &Node) -> Option<u32> {
 impl Found {
     /// Returns the nodes to which node affinity restricts the Pods by name; none if it does not.
     pub(crate) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
-        self.traits.get(&workload.place).and_then(|traits| traits.allowed_nodes.as_deref()).unwrap_or(&[])
+        self.workload_facts
+            .get(&workload.place)
+            .and_then(|workload_facts| workload_facts.allowed_nodes.as_deref())
+            .unwrap_or(&[])
     }
 
     /// Returns true when required Pod affinity puts all Pods of a workload on one node.
     pub(super) fn is_colocated(&self, workload: &Workload) -> bool {
-        let mut neighbours = self.traits.get(&workload.place).into_iter().flat_map(|traits| &traits.neighbours);
+        let mut neighbours =
+            self.workload_facts.get(&workload.place).into_iter().flat_map(|workload_facts| &workload_facts.neighbours);
         neighbours.any(|selector| selector.matches(&workload.labels))
     }
 
     /// Returns true when its Pods run the coordinator of `rmq` with all its features.
     pub(crate) fn has_coordinator(&self, workload: &Workload) -> bool {
-        self.traits.get(&workload.place).is_some_and(|traits| traits.has_coordinator)
+        self.workload_facts.get(&workload.place).is_some_and(|workload_facts| workload_facts.has_coordinator)
     }
 
     pub(super) fn rendered_version(&self, workload: &Workload) -> Option<Version> {
-        self.traits.get(&workload.place)?.rendered_version
+        self.workload_facts.get(&workload.place)?.rendered_version
     }
 
     pub(super) fn ready_replicas(&self, workload: &Workload) -> Option<u32> {
-        self.traits.get(&workload.place)?.ready
+        self.workload_facts.get(&workload.place)?.ready
     }
 }

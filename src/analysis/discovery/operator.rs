@@ -1,18 +1,19 @@
-//! What the RocketMQ operator makes of its resources.
+//! The Pods that the RocketMQ operator generates from its custom resources.
 //!
 //! Source: apache/rocketmq-operator at 03741c8, `pkg/controller`.
 
-use super::container::fact;
+use super::fact::fact;
 use super::{Environment, Image};
 use crate::cluster::{Fact, Memory, Role};
 use crate::k8s::documents::Object;
+use crate::k8s::view;
 use crate::values::PersistenceType;
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The API group of the RocketMQ operator.
 pub(super) const OPERATOR: &str = "rocketmq.apache.org";
 
-/// Kinds of the operator, each with its part and the field of its image.
+/// The operator's kinds, each with its role and its image field.
 const KINDS: [(&str, Role, &str); 4] = [
     ("NameService", Role::NameServer, "nameServiceImage"),
     ("Broker", Role::Broker, "brokerImage"),
@@ -23,31 +24,31 @@ const KINDS: [(&str, Role, &str); 4] = [
 /// The Pods of a resource of the operator.
 #[derive(Clone, Debug)]
 pub struct Operated {
-    /// What runs in them.
+    /// Their role.
     pub role: Role,
-    /// How many groups of brokers there are.
+    /// The number of broker groups.
     pub groups: u32,
-    /// How many replicas each master has.
+    /// The number of slaves per master.
     pub replicas: u32,
-    /// True when a master waits for a replica.
+    /// True for synchronous replication.
     pub is_synchronous: bool,
-    /// What their files lie in.
+    /// Their storage type.
     pub store: Fact<PersistenceType>,
     /// Their image.
     pub image: Option<Fact<Image>>,
-    /// Their variables.
+    /// Their environment variables.
     pub environment: Environment,
-    /// What they ask for and may have, and the heap in it.
+    /// Their resource requests and limits, and their JVM heap.
     pub memory: Memory,
 }
 
 impl Operated {
-    pub(super) fn of(object: &Object<'_>) -> Option<Self> {
+    pub(super) fn from_object(object: &Object<'_>) -> Option<Self> {
         let (_, role, image) = KINDS.into_iter().find(|(kind, ..)| object.identity.is_kind(OPERATOR, kind))?;
         let (path, spec) = (FieldPath::from(["spec"]), object.node.get("spec").unwrap_or(object.node));
         let number = |key| spec.get(key).and_then(count);
         let mode = spec.get("storageMode");
-        // Whatever is none of the other two is a folder of the node.
+        // The operator treats any other mode as `HostPath`.
         let store = match mode.and_then(Node::as_str) {
             Some("EmptyDir") => PersistenceType::EmptyDir,
             Some("StorageClass") => PersistenceType::Claim,
@@ -62,8 +63,8 @@ impl Operated {
             image: spec
                 .get(image)
                 .and_then(|node| Some(fact(Image::of(node.as_str()?), &path.clone().key(image), node))),
-            environment: Environment::of(spec, &path),
-            memory: Memory::of(spec, &path),
+            environment: Environment::new(view::Container::new(spec), &path),
+            memory: Memory::from_resources(spec, &path),
         })
     }
 
@@ -74,7 +75,7 @@ impl Operated {
     }
 }
 
-/// Returns a number of Pods; the API server refuses one in quotes, and it is clear all the same.
+/// Parses a replica count. The API server rejects a quoted number, but its meaning is clear.
 pub(super) fn count(node: &Node) -> Option<u32> {
     match &node.value {
         Value::Int(number) => u32::try_from(*number).ok(),

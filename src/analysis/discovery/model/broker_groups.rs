@@ -1,0 +1,223 @@
+//! Assigns broker Pods to broker groups, and finds the groups that never share a node.
+
+use crate::diagnostic::Sentence;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::discovery::{Found, Membership, Part, Selector, Workload};
+use crate::cluster::Role;
+use crate::cluster::model::{Known, Team};
+
+/// The broker groups, each under the component that runs its master.
+pub(super) struct BrokerGroups {
+    /// Keyed by the index of the component.
+    groups: BTreeMap<usize, Known<Vec<Group>>>,
+}
+
+/// A broker group.
+#[derive(Clone, Debug)]
+pub(super) struct Group {
+    /// Its Pods, the master first.
+    pub(super) team: Team,
+    /// The number of Pods with a distinct `brokerId`.
+    pub(super) members: u32,
+}
+
+impl Group {
+    /// Returns the number of Pods.
+    pub(super) fn size(&self) -> u32 {
+        u32::try_from(self.team.pods.len()).unwrap_or(u32::MAX)
+    }
+}
+
+#[derive(Clone, Copy)]
+struct BrokerPod<'a> {
+    component: usize,
+    workload: &'a Workload,
+    ordinal: u32,
+    is_replica: bool,
+    /// False for a Pod with the same `brokerName` and `brokerId` as the previous one.
+    has_own_id: bool,
+}
+
+/// A broker component whose `brokerName` is unknown.
+struct UnnamedBroker<'a> {
+    index: usize,
+    component: &'a Part,
+    workload: &'a Workload,
+    why: Sentence,
+}
+
+impl BrokerGroups {
+    pub(super) fn new(inventory: &Found) -> Self {
+        let mut builder =
+            GroupBuilder { inventory, groups: Vec::new(), positions: BTreeMap::new(), unnamed: BTreeMap::new() };
+        // The operator generates the Pods of its resources, so those are modelled separately.
+        let is_broker = |component: &Part| component.role == Role::Broker && component.container.is_some();
+        let brokers = inventory.parts.iter().enumerate().filter(|(_, component)| is_broker(component));
+        for (index, component) in brokers.clone() {
+            if let Some(workload) = inventory.workload(component) {
+                builder.add_component(index, component, workload);
+            }
+        }
+        let unknown = builder.group_unnamed();
+        let node_usage = NodeUsage::new(inventory);
+        let mut groups: BTreeMap<usize, Known<Vec<Group>>> = BTreeMap::new();
+        groups.extend(brokers.map(|(index, _)| (index, Ok(Vec::new()))));
+        for mut pods in builder.groups {
+            if let Some(master) = pods.iter().position(|pod| !pod.is_replica) {
+                pods.get_mut(..=master).unwrap_or_default().rotate_right(1);
+            }
+            let led = pods.first().and_then(|first| groups.get_mut(&first.component)?.as_mut().ok());
+            if let Some(led) = led {
+                led.push(build_group(inventory, &pods, &node_usage));
+            }
+        }
+        groups.extend(unknown.into_iter().map(|(index, why)| (index, Err(why))));
+        Self { groups }
+    }
+
+    /// Returns the groups whose master this component runs.
+    pub(super) fn groups(&self, component: usize) -> Known<&[Group]> {
+        self.groups.get(&component).map_or(Ok(&[]), |groups| groups.as_deref().map_err(Clone::clone))
+    }
+}
+
+/// Collects broker Pods into groups.
+struct GroupBuilder<'a> {
+    inventory: &'a Found,
+    groups: Vec<Vec<BrokerPod<'a>>>,
+    positions: BTreeMap<String, usize>,
+    /// Keyed by Kubernetes namespace.
+    unnamed: BTreeMap<Option<&'a str>, Vec<UnnamedBroker<'a>>>,
+}
+
+impl<'a> GroupBuilder<'a> {
+    fn add_component(&mut self, index: usize, component: &'a Part, workload: &'a Workload) {
+        let pod = |ordinal, has_own_id| {
+            let is_replica = self.inventory.is_replica(component, ordinal);
+            BrokerPod { component: index, workload, ordinal, is_replica, has_own_id }
+        };
+        let namespace = workload.identity.namespace.as_deref();
+        match self.inventory.membership(component, workload) {
+            Membership::Together(name) => {
+                let pods: Vec<BrokerPod<'a>> = (0..workload.pods()).map(|ordinal| pod(ordinal, ordinal == 0)).collect();
+                self.add_pods(format!("{namespace:?} {name}"), pods);
+            }
+            Membership::Each(names) => {
+                let pods: Vec<BrokerPod<'a>> = (0..).zip(&names).map(|(ordinal, _)| pod(ordinal, true)).collect();
+                for (name, pod) in names.into_iter().zip(pods) {
+                    let default_name = || format!("{} {}", workload.identity.key(), pod.ordinal);
+                    self.add_pods(format!("{namespace:?} {}", name.unwrap_or_else(default_name)), [pod]);
+                }
+            }
+            Membership::Unknown(why) => {
+                self.unnamed.entry(namespace).or_default().push(UnnamedBroker { index, component, workload, why });
+            }
+        }
+    }
+
+    fn add_pods(&mut self, name: String, pods: impl IntoIterator<Item = BrokerPod<'a>>) {
+        let index = *self.positions.entry(name).or_insert(self.groups.len());
+        if index == self.groups.len() {
+            self.groups.push(Vec::new());
+        }
+        if let Some(group) = self.groups.get_mut(index) {
+            group.extend(pods);
+        }
+    }
+
+    /// Groups the brokers whose names a script or the image generates. Returns the rest, each with the reason.
+    ///
+    /// A single Pod is a group. If each workload has one `brokerId` for all its Pods, those Pods must be in different
+    /// groups, or they would be the same broker. So the Pods with the same ordinal form a group.
+    fn group_unnamed(&mut self) -> Vec<(usize, Sentence)> {
+        let mut unknown = Vec::new();
+        for (namespace, parts) in std::mem::take(&mut self.unnamed) {
+            let is_alone = parts.iter().map(|broker| broker.workload.pods()).sum::<u32>() == 1;
+            let mut by_config: BTreeMap<String, Vec<UnnamedBroker<'a>>> = BTreeMap::new();
+            for broker in parts {
+                by_config.entry(format!("{:?}", broker.component.mounted)).or_default().push(broker);
+            }
+            for (files, parts) in by_config {
+                let mut ids = BTreeSet::new();
+                let has_own_id = |broker: &UnnamedBroker<'_>| {
+                    broker.component.told("brokerId").is_some_and(|id| ids.insert(id.to_owned()))
+                };
+                if !is_alone && !parts.iter().all(has_own_id) {
+                    unknown.extend(parts.into_iter().map(|broker| (broker.index, broker.why)));
+                    continue;
+                }
+                for UnnamedBroker { index, component, workload, .. } in parts {
+                    for ordinal in 0..workload.pods() {
+                        let is_replica = self.inventory.is_replica(component, ordinal);
+                        let pod = BrokerPod { component: index, workload, ordinal, is_replica, has_own_id: true };
+                        self.add_pods(format!("{namespace:?} {files} {ordinal}"), [pod]);
+                    }
+                }
+            }
+        }
+        unknown
+    }
+}
+
+fn build_group(inventory: &Found, pods: &[BrokerPod<'_>], node_usage: &NodeUsage<'_>) -> Group {
+    let nodes: Option<Vec<String>> =
+        pods.iter().map(|pod| inventory.node_of(pod.workload, pod.ordinal).map(str::to_owned)).collect();
+    let circle = node_usage.exclusion_key(pods, nodes.as_deref());
+    let is_apart = |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.keeps_apart(other.workload));
+    let first = pods.first();
+    let is_alone =
+        pods.iter().all(|pod| first.is_some_and(|first| first.component == pod.component && pods.len() == 1));
+    let name = first.map(|first| {
+        let is_only =
+            first.workload.pods() == 1 || pods.iter().filter(|pod| pod.component == first.component).count() > 1;
+        if is_only { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
+    });
+    let mut team = Team {
+        name: name.unwrap_or_default(),
+        pods: pods.iter().map(|pod| pod.workload.pod_name(pod.ordinal)).collect(),
+        is_apart: is_alone || circle.is_some() || pods.iter().all(is_apart),
+        nodes: nodes.unwrap_or_default(),
+        circle,
+    };
+    if let Some(first) = first.filter(|first| pods.iter().all(|pod| pod.component == first.component)) {
+        team.confine(inventory.allowed_nodes(first.workload));
+    }
+    Group { team, members: pods.iter().map(|pod| u32::from(pod.has_own_id)).sum() }
+}
+
+/// Determines which broker groups have their nodes to themselves.
+struct NodeUsage<'a> {
+    /// The number of broker Pods that are pinned to each node.
+    nodes: BTreeMap<&'a str, u32>,
+}
+
+impl<'a> NodeUsage<'a> {
+    fn new(inventory: &'a Found) -> Self {
+        let mut nodes: BTreeMap<&str, u32> = BTreeMap::new();
+        for component in inventory.parts.iter().filter(|component| component.role == Role::Broker) {
+            let Some(workload) = inventory.workload(component) else { continue };
+            for node in (0..workload.pods()).filter_map(|ordinal| inventory.node_of(workload, ordinal)) {
+                *nodes.entry(node).or_default() += 1;
+            }
+        }
+        Self { nodes }
+    }
+
+    /// Returns a key that is shared by all groups whose Pods are on distinct nodes.
+    fn exclusion_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
+        if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
+            return Some("node".to_owned());
+        }
+        // A Pod that has required anti-affinity to a selector, and matches it too, shares its node with no other such
+        // Pod.
+        let workload = pods.first()?.workload;
+        let is_shared = |selector: &&Selector| {
+            let is_exclusive =
+                |pod: &BrokerPod<'_>| pod.workload.apart.contains(selector) && selector.matches(&pod.workload.labels);
+            pods.iter().all(is_exclusive)
+        };
+        let selector = workload.apart.iter().find(is_shared)?;
+        Some(format!("{:?} {selector:?}", workload.identity.namespace))
+    }
+}

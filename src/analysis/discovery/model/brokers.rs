@@ -1,0 +1,166 @@
+//! The model of one broker workload: its mode, replication, store and advertised address.
+
+use std::net::Ipv4Addr;
+
+use super::{ModelBuilder, broker_groups, fact, mode, operator, replicas};
+use crate::analysis::discovery::{Entries, Image, Part, Workload};
+use crate::cluster::model::{Acknowledged, Brokers, Known};
+use crate::cluster::{Advertised, ConfigEntry, Fact, KnownKeys, Role};
+use crate::diagnostic::say;
+use crate::rocketmq::Version;
+use crate::rocketmq::keys::{self, TableMatch};
+use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
+
+impl ModelBuilder<'_> {
+    pub(super) fn brokers(&self, index: usize, component: &Part) -> Option<Brokers> {
+        if component.role != Role::Broker {
+            return None;
+        }
+        let workload = self.inventory.workload(component)?;
+        if let Some(operated) = &workload.operated {
+            return Some(operator::brokers(workload, operated));
+        }
+        let image = component.container.as_ref().and_then(|container| container.image.as_ref());
+        let version = self.version(workload, image);
+        let (config, large_group) = (self.config(component), self.inventory.large_group(workload));
+        let members = if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.group_of(workload) };
+        let settings = settings(component, &config);
+        let groups = self.broker_groups.groups(index);
+        let led = groups.as_deref().unwrap_or_default();
+        let largest = |size: fn(&broker_groups::Group) -> u32| led.iter().map(size).max().unwrap_or_default();
+        let sum = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
+        let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
+        let total = members.as_deref().map_or(0, count);
+        let mode = settings.as_ref().map(|settings| mode(settings, total.max(largest(|group| group.members))));
+        let mode = match (mode, &groups) {
+            // Brokers whose groups are unknown may have replicas.
+            (Ok(Mode::Standalone), Err(why)) | (Err(why), _) => Err(why.clone()),
+            (Ok(mode), _) => Ok(mode),
+        };
+        Some(Brokers {
+            label: workload.identity.to_string(),
+            keys: version.clone().and_then(|version| keys(image.map(|image| &image.value), version.value)),
+            acknowledged: mode.clone().and_then(|mode| {
+                let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
+                // A quorum depends on the size of the group.
+                groups.as_ref().map_err(Clone::clone)?;
+                acknowledged(&settings?, mode, largest(broker_groups::Group::size), is_v5)
+            }),
+            teams: led.iter().map(|group| group.team.clone()).collect(),
+            unknown_teams: groups.err(),
+            mode,
+            version,
+            advertised: config.clone().and_then(|config| advertised(&config)),
+            config: config.map(|config| config.0),
+            replicas: members.clone().map(|members| replicas(workload, count(&members))),
+            anti_affinity: members.map(|members| {
+                let rule = large_group.map(|large_group| large_group.selector.as_ref());
+                let is_covered = |all| workload.apart.iter().any(|rule| rule.covers(all));
+                let is_apart = rule.map_or_else(
+                    || members.iter().all(|member| workload.keeps_apart(member) || cannot_share_node(workload, member)),
+                    |selector| selector.is_some_and(is_covered),
+                );
+                let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
+                fact(workload, value, "spec.template.spec.affinity", workload.affinity)
+            }),
+            store: self.store(component, workload),
+            misplaced: self.inventory.misplaced(component).map(|(mount, directory)| {
+                let field = "volumeMounts".to_owned();
+                (Fact { value: mount.volume.clone(), field, location: mount.location, section: None }, directory)
+            }),
+            claim_size: self.claim_size(component),
+            exposure: self.exposure(workload),
+        })
+    }
+
+    fn exposure(&self, workload: &Workload) -> Exposure {
+        match self.inventory.outside_service(workload, 0) {
+            _ if workload.is_on_host_network => Exposure::HostNetwork,
+            Some(service) if service.kind.value == ServiceType::LoadBalancer.word() => Exposure::LoadBalancer,
+            Some(_) => Exposure::NodePort,
+            None => Exposure::Inside,
+        }
+    }
+
+    /// The tag of a private image may have no version. If `rmq` rendered the workload, a label has it.
+    fn version(&self, workload: &Workload, image: Option<&Fact<Image>>) -> Known<Fact<Version>> {
+        let image = image.ok_or("its container has no image")?;
+        let version =
+            image.version().or_else(|| self.inventory.rendered_version(workload).filter(|_| !image.is_official()));
+        Ok(image.with(version.ok_or("the tag of its image names no version")?))
+    }
+
+    fn claim_size(&self, component: &Part) -> Option<Fact<u64>> {
+        let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
+        self.inventory.store_of(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
+    }
+}
+
+/// Returns true if the Pods cannot share a node: they are pinned to different nodes, or need the same host ports.
+fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
+    if std::ptr::eq(workload, other) {
+        return workload.count() == 1 || workload.is_on_host_network;
+    }
+    workload.node.is_some() && other.node.is_some() && workload.node != other.node
+}
+
+/// Returns a broker's settings: its config file, overridden by the variables that a script or the image applies.
+fn settings(component: &Part, config: &Known<Entries>) -> Known<Entries> {
+    let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
+    let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.told(key)?)));
+    let from_env: Vec<ConfigEntry> =
+        from_env.map(|(key, value)| ConfigEntry { key: fact(key), value: fact(value) }).collect();
+    match config {
+        Err(why) if from_env.is_empty() => Err(why.clone()),
+        config => {
+            let file = config.iter().flat_map(|config| config.iter());
+            let file = file.filter(|entry| from_env.iter().all(|other| other.key.value != entry.key.value)).cloned();
+            Ok(Entries(file.chain(from_env.clone()).collect()))
+        }
+    }
+}
+
+/// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for
+/// `inSyncReplicas` in 5.x. Source: `BrokerController`, `DefaultMessageStore` and `CommitLog` in 4.9.7 and 5.5.0.
+fn acknowledged(config: &Entries, mode: Mode, members: u32, is_v5: Known<bool>) -> Known<Acknowledged> {
+    let count = |key| config.all(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
+    let is_synchronous = config.all("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
+    let majority = members / 2 + 1;
+    Ok(match mode {
+        Mode::Dledger => Acknowledged { needs: majority, holders: majority },
+        Mode::Controller if config.is_on("allAckInSyncStateSet") => {
+            Acknowledged { needs: count("minInSyncReplicas"), holders: members }
+        }
+        Mode::Controller => {
+            let holders = count("inSyncReplicas");
+            Acknowledged { needs: count("minInSyncReplicas").max(holders), holders }
+        }
+        Mode::Replicated if !is_synchronous => Acknowledged { needs: 1, holders: 1 },
+        Mode::Replicated if is_v5? => Acknowledged { needs: count("inSyncReplicas"), holders: count("inSyncReplicas") },
+        Mode::Replicated => Acknowledged { needs: 1, holders: 2 },
+        Mode::Standalone => Acknowledged { needs: 1, holders: 1 },
+    })
+}
+
+fn advertised(config: &Entries) -> Known<Fact<Advertised>> {
+    let host = config.all("brokerIP1").next().cloned();
+    let host = host.ok_or("no config file sets `brokerIP1`, so that clients are told the address of the Pod")?;
+    let is_service_name = host.ends_with(".svc") || host.contains(".svc.");
+    Ok(host.with(match host.parse::<Ipv4Addr>() {
+        Ok(_) => Advertised::Address,
+        Err(_) if is_service_name => Advertised::Service,
+        Err(_) => Advertised::Name,
+    }))
+}
+
+/// Returns the config keys of a version. They are known only for official images.
+fn keys(image: Option<&Image>, version: Version) -> Known<KnownKeys> {
+    // A mirror in another registry keeps the name.
+    if !image.is_some_and(|image| image.is_official() || image.name == "rocketmq") {
+        return Err("its image is no official one, so that it may read other keys".into());
+    }
+    let matched = keys::for_version(version);
+    let exact = matches!(matched, TableMatch::Exact(_));
+    let table = matched.table().ok_or_else(|| say!("the keys of RocketMQ {} are not known", version))?;
+    Ok(KnownKeys { table, exact })
+}
