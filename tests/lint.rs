@@ -1,4 +1,4 @@
-//! What an expert says to manifests of others is what `rmq lint` says: every line of it, and no other.
+//! `rmq lint` reports exactly the findings that the third-party manifests in `tests/data/lint` are annotated with.
 
 #![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
@@ -12,16 +12,16 @@ use casebook::faults::{self, expected};
 use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 
-fn folder() -> &'static Path {
+fn data_directory() -> &'static Path {
     Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lint"))
 }
 
-/// Returns the findings as the files write them down: severity, code and the line.
+/// Returns the findings in the format of the annotations: severity, code and source line.
 fn findings(name: &str, text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add(name, text);
     let linted = pipeline::lint(&sources, &[file]);
-    let mut found: Vec<String> = linted
+    let mut actual: Vec<String> = linted
         .findings
         .iter()
         .map(|finding| {
@@ -31,39 +31,39 @@ fn findings(name: &str, text: &str) -> Vec<String> {
             format!("{} {} | {}", finding.severity.word(), finding.code, text.lines().nth(line - 1).unwrap().trim())
         })
         .collect();
-    found.sort();
-    found
+    actual.sort();
+    actual
 }
 
-/// Returns the lines that only one of them has.
-fn difference(found: &[String], wanted: &[String]) -> Vec<String> {
-    let missed = wanted.iter().filter(|line| !found.contains(line)).map(|line| format!("  missed: {line}"));
-    let more = found.iter().filter(|line| !wanted.contains(line)).map(|line| format!("  more:   {line}"));
-    missed.chain(more).collect()
+/// Returns the missing and the unexpected findings.
+fn difference(actual: &[String], wanted: &[String]) -> Vec<String> {
+    let missed = wanted.iter().filter(|line| !actual.contains(line)).map(|line| format!("  missed: {line}"));
+    let unexpected = actual.iter().filter(|line| !wanted.contains(line)).map(|line| format!("  more:   {line}"));
+    missed.chain(unexpected).collect()
 }
 
 #[test]
-fn whole_files_give_what_they_expect() {
-    let mut wrong = Vec::new();
+fn files_have_their_annotated_findings() {
+    let mut failures = Vec::new();
     let mut count = 0;
-    for entry in fs::read_dir(folder()).unwrap() {
+    for entry in fs::read_dir(data_directory()).unwrap() {
         let path = entry.unwrap().path();
-        if path.extension().is_some_and(|ending| ending == "yaml") {
+        if path.extension().is_some_and(|extension| extension == "yaml") {
             let (name, text) = (path.file_name().unwrap().to_str().unwrap(), fs::read_to_string(&path).unwrap());
             let lines = difference(&findings(name, &text), &expected(&text));
-            wrong.extend((!lines.is_empty()).then(|| format!("{name}\n{}", lines.join("\n"))));
+            failures.extend((!lines.is_empty()).then(|| format!("{name}\n{}", lines.join("\n"))));
             count += 1;
         }
     }
-    assert!(count > 5 && wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(count > 5 && failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
 fn each_fault_is_found_and_each_near_miss_is_not() {
-    let mut wrong = Vec::new();
-    for case in faults::read(folder()).unwrap() {
+    let mut failures = Vec::new();
+    for case in faults::read(data_directory()).unwrap() {
         let lines = difference(&findings(&case.base, &case.text), &case.wanted);
-        wrong.extend((!lines.is_empty()).then(|| format!("{}: {}\n{}", case.base, case.about, lines.join("\n"))));
+        failures.extend((!lines.is_empty()).then(|| format!("{}: {}\n{}", case.base, case.about, lines.join("\n"))));
     }
-    assert!(wrong.is_empty(), "{} cases\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} cases\n{}", failures.len(), failures.join("\n"));
 }

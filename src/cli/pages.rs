@@ -1,11 +1,11 @@
-//! What is behind a code: the page of its rule.
+//! The documentation of each code, for `rmq explain` and SARIF.
 
 use crate::analysis::lint;
 use crate::diagnostic::code;
 use crate::i18n::Language;
 use crate::i18n::chinese;
 
-/// The pages of the rules that hold for values too, in both languages.
+/// Embeds the generated page of each rule that has a model check, in both languages.
 macro_rules! pages {
     ($($number:literal)+) => {
         const PAGES: &[(u16, &str, &str)] = &[$((
@@ -16,22 +16,24 @@ macro_rules! pages {
     };
 }
 
+// `cargo xtask codegen` writes this list.
 pages! {
-    201 202 301 302 303 304 305 306 307 308 309 310 311 312 313 401 402 403 404 405 406 407 408 409 412 501 502 503 504 505 506
-    507 508 601 602 603 604 607 701 702 708 709
+    201 202 301 302 303 304 305 306 307 308 309 310 311 312 313 401 402 403 404 405 406 407 408 409 412
+    501 502 503 504 505 506 507 508 601 602 603 604 607 701 702 708 709
 }
 
-const MANIFESTS: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
+/// These pages have a section for each rule that applies only to manifests.
+const LINT_PAGES: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
 
-/// Returns what is said of a code; nothing for any other word.
-pub(crate) fn about(word: &str, language: Language) -> Option<String> {
-    let code = lint::find_code(word)?;
-    let (word, number) = (code.to_string(), code.number);
-    if let Some((_, english, chinese)) = PAGES.iter().find(|(own, ..)| *own == number) {
+/// Returns the documentation of a code or rule name, or `None` if `name` is neither.
+pub(crate) fn about(name: &str, language: Language) -> Option<String> {
+    let code = lint::find_code(name)?;
+    let (heading, number) = (code.to_string(), code.number);
+    if let Some((_, english, chinese)) = PAGES.iter().find(|(page_number, ..)| *page_number == number) {
         return Some(language.pick(english, chinese).to_owned());
     }
-    let [english, chinese] = MANIFESTS;
-    let section = language.pick(english, chinese).split("\n### ").find(|section| section.starts_with(&word));
+    let [english, chinese] = LINT_PAGES;
+    let section = language.pick(english, chinese).split("\n### ").find(|section| section.starts_with(&heading));
     let meanings = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES);
     let meaning = || meanings.clone().find(|(code, _)| code.number == number);
     section.map(|section| format!("{}\n", section.trim_end())).or_else(|| {
@@ -41,7 +43,7 @@ pub(crate) fn about(word: &str, language: Language) -> Option<String> {
     })
 }
 
-/// Returns what a code host shows of a rule: its first sentence, and its page.
+/// Returns the first sentence and the full page of a rule, which SARIF viewers display.
 pub(crate) fn of_rule(code: &str, language: Language) -> [String; 2] {
     let page = about(code, language).unwrap_or_default();
     let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
@@ -52,11 +54,10 @@ pub(crate) fn of_rule(code: &str, language: Language) -> [String; 2] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::lint::checks;
 
     #[test]
     fn every_rule_has_a_page_in_both_languages() {
-        let codes = checks::ALL.iter().map(|check| check.code).chain(lint::CODES.iter().copied());
+        let codes = lint::MODEL_RULES.iter().map(|rule| rule.code).chain(lint::CODES.iter().copied());
         for code in codes {
             for language in [Language::English, Language::Chinese] {
                 let page = about(&code.to_string(), language);

@@ -14,7 +14,9 @@ pub(crate) mod cluster {
     pub use crate::analysis::survival;
 
     pub mod checks {
-        pub use crate::analysis::lint::checks::{ALL, Check, Rule, judge, run};
+        pub use crate::analysis::lint::{
+            MODEL_RULES as ALL, ModelCheck as Rule, ModelRule as Check, check_cluster as run, check_model as judge,
+        };
         pub use crate::cluster::node_ports::{needs_other_range, taken as node_ports};
         pub use crate::values::is_derived_key as is_derived;
     }

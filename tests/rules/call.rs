@@ -1,4 +1,4 @@
-//! Calls of the library, and findings as text.
+//! Helpers that call the library and format its findings.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -9,48 +9,48 @@ use rmq::diagnostic::{Diagnostic, Diagnostics};
 use rmq::pipeline::{self, Manifests};
 use rmq::values::Input;
 
-/// What came of one call.
+/// The result of one render.
 pub(crate) struct Outcome {
     pub(crate) sources: Sources,
     pub(crate) manifests: Option<Manifests>,
     pub(crate) diagnostics: Diagnostics,
 }
 
-/// Renders one values file, with one `--set-json` or none.
+/// Renders one values file, with an optional `--set-json` expression.
 pub(crate) fn render(name: &str, text: &str, set: Option<&str>, only: &[&str]) -> Outcome {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add(name, text))];
     inputs.extend(set.map(|expression| Input::SetJson(sources.add("--set-json[0]", expression))));
-    let only: Vec<String> = only.iter().map(|word| (*word).to_owned()).collect();
+    let only: Vec<String> = only.iter().map(|selector| (*selector).to_owned()).collect();
     let report = pipeline::render(&sources, &inputs, &RequestedRelease::default(), &only);
     Outcome { sources, manifests: report.value, diagnostics: report.diagnostics }
 }
 
 impl Outcome {
-    /// Returns `file:line:column` of a place.
-    fn place(&self, location: Location) -> String {
+    /// Formats a location as `file:line:column`.
+    fn format_location(&self, location: Location) -> String {
         let source = self.sources.get(location.source).unwrap();
         let position = source.position(location.span.start);
         format!("{}:{}:{}", source.name, position.line, position.column)
     }
 
-    /// Returns the line of a finding, if it has a place.
+    /// Returns the line number of a finding, if it has a location.
     pub(crate) fn line(&self, finding: &Diagnostic) -> Option<usize> {
         let location = finding.location?;
         Some(self.sources.get(location.source)?.position(location.span.start).line)
     }
 
-    /// Returns one line: place, severity, code and message.
+    /// Returns one line: location, severity, code and message.
     pub(crate) fn concise(&self, finding: &Diagnostic) -> String {
-        let place = finding.location.map_or("rmq".to_owned(), |location| self.place(location));
-        format!("{place}: {}[{}] {}", finding.severity.word(), finding.code, finding.message)
+        let position = finding.location.map_or("rmq".to_owned(), |location| self.format_location(location));
+        format!("{position}: {}[{}] {}", finding.severity.word(), finding.code, finding.message)
     }
 
-    /// Returns the concise line with everything that explains it, one line each.
+    /// Returns the concise line, followed by one line for each label, note and help.
     pub(crate) fn explained(&self, finding: &Diagnostic) -> String {
         let mut text = self.concise(finding) + "\n";
         for label in &finding.labels {
-            let _ = writeln!(text, "  {}: {}", self.place(label.location), label.text);
+            let _ = writeln!(text, "  {}: {}", self.format_location(label.location), label.text);
         }
         for note in &finding.notes {
             let _ = writeln!(text, "  note: {note}");
@@ -72,7 +72,7 @@ pub(crate) fn read(relative: &str) -> String {
     std::fs::read_to_string(path(relative)).unwrap_or_else(|error| panic!("{relative}: {error}"))
 }
 
-/// Returns the names in a folder, in order.
+/// Returns the sorted file names in a directory.
 pub(crate) fn names(relative: &str) -> Vec<String> {
     let entries = std::fs::read_dir(path(relative)).unwrap_or_else(|error| panic!("{relative}: {error}"));
     let mut names: Vec<String> = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
@@ -80,9 +80,10 @@ pub(crate) fn names(relative: &str) -> Vec<String> {
     names
 }
 
-/// Returns the values files of a folder by the beginning of their names, in order.
-pub(crate) fn values_files(folder: &str, start: &str) -> Vec<String> {
-    let is_wanted =
-        |name: &String| name.starts_with(start) && Path::new(name).extension().is_some_and(|end| end == "yaml");
-    names(folder).into_iter().filter(is_wanted).collect()
+/// Returns the sorted names of the YAML files in `directory` that start with `prefix`.
+pub(crate) fn values_files(directory: &str, prefix: &str) -> Vec<String> {
+    let is_wanted = |name: &String| {
+        name.starts_with(prefix) && Path::new(name).extension().is_some_and(|extension| extension == "yaml")
+    };
+    names(directory).into_iter().filter(is_wanted).collect()
 }

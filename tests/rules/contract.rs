@@ -1,24 +1,32 @@
-//! What every rule owes: one name everywhere, its files, pages in two languages, and findings in good form.
+//! The requirements for every rule: a unique code, its files, documentation in both languages, and well-formed
+//! findings.
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::checks::ALL;
+use rmq::analysis::lint::{CODES, MODEL_RULES};
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::diagnostic::{Code, Diagnostic};
 
 use crate::call::{names, path, read};
-use crate::fixtures::{FOLDER, bad, folder};
+use crate::fixtures::{RULES_DIRECTORY, directory, render_bad_fixtures};
 use crate::known::assert_said_in_chinese;
 
-const FILES: [&str; 6] = ["mod.rs", "doc.md", "doc.zh.md", "bad.yaml", "bad.snap", "good.yaml"];
+const MANIFEST_RULE_FILES: [&str; 3] = ["doc.md", "doc.zh.md", "mod.rs"];
+const MODEL_RULE_FILES: [&str; 6] = ["mod.rs", "doc.md", "doc.zh.md", "bad.yaml", "bad.snap", "good.yaml"];
 const HEADINGS: [&str; 1] = ["## Fix"];
 const HEADINGS_ZH: [&str; 1] = ["## 解决办法"];
 
+fn rule_codes() -> impl Iterator<Item = Code> {
+    MODEL_RULES.iter().map(|rule| rule.code).chain(CODES.iter().copied())
+}
+
 #[test]
 fn codes_ascend_and_no_number_or_name_is_used_twice() {
-    let checks: Vec<Code> = ALL.iter().map(|check| check.code).collect();
-    assert!(checks.is_sorted_by_key(|code| code.number), "{checks:?}");
-    let codes: Vec<Code> = INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(code, _)| *code).chain(checks).collect();
+    let model_codes: Vec<Code> = MODEL_RULES.iter().map(|rule| rule.code).collect();
+    assert!(model_codes.is_sorted_by_key(|code| code.number), "{model_codes:?}");
+    assert!(CODES.is_sorted_by_key(|code| code.number), "{CODES:?}");
+    let codes: Vec<Code> =
+        INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(code, _)| *code).chain(rule_codes()).collect();
     assert_eq!(codes.iter().map(|code| code.number).collect::<BTreeSet<_>>().len(), codes.len());
     assert_eq!(codes.iter().map(|code| code.name).collect::<BTreeSet<_>>().len(), codes.len());
     for code in codes {
@@ -28,43 +36,47 @@ fn codes_ascend_and_no_number_or_name_is_used_twice() {
 }
 
 #[test]
-fn every_folder_is_a_rule_and_holds_its_files() {
-    let folders: BTreeSet<String> = names(FOLDER).into_iter().filter(|name| path(FOLDER).join(name).is_dir()).collect();
-    let rules: BTreeSet<String> = ALL.iter().map(|check| check.code.name.replace('-', "_")).collect();
-    assert_eq!(folders, rules);
-    for check in ALL {
-        let folder = folder(check);
-        let names = names(&folder);
-        for file in FILES {
-            assert!(names.iter().any(|name| name == file), "{folder}/{file} is missing");
+fn every_directory_is_a_rule_and_has_its_files() {
+    let directories: BTreeSet<String> =
+        names(RULES_DIRECTORY).into_iter().filter(|name| path(RULES_DIRECTORY).join(name).is_dir()).collect();
+    let rules: BTreeSet<String> = rule_codes().map(|code| code.name.replace('-', "_")).collect();
+    assert_eq!(directories, rules);
+    for code in CODES {
+        assert_eq!(names(&format!("{RULES_DIRECTORY}/{}", code.name.replace('-', "_"))), MANIFEST_RULE_FILES, "{code}");
+    }
+    for rule in MODEL_RULES {
+        let directory = directory(rule);
+        let names = names(&directory);
+        for file in MODEL_RULE_FILES {
+            assert!(names.iter().any(|name| name == file), "{directory}/{file} is missing");
         }
-        for name in names.iter().filter(|name| !FILES.contains(&name.as_str())) {
+        for name in names.iter().filter(|name| !MODEL_RULE_FILES.contains(&name.as_str())) {
             let pair = match name.rsplit_once('.') {
                 Some((stem, "yaml")) if stem.starts_with("bad-") => format!("{stem}.snap"),
                 Some((stem, "snap")) if stem.starts_with("bad-") => format!("{stem}.yaml"),
-                _ => panic!("{folder}/{name} belongs to nothing"),
+                _ => panic!("{directory}/{name} belongs to nothing"),
             };
-            assert!(names.contains(&pair), "{folder}/{name} has no {pair}");
+            assert!(names.contains(&pair), "{directory}/{name} has no {pair}");
         }
     }
 }
 
 #[test]
 fn pages_have_the_same_form_in_both_languages() {
-    for check in ALL {
-        let folder = folder(check);
-        let (english, chinese) = (read(&format!("{folder}/doc.md")), read(&format!("{folder}/doc.zh.md")));
-        assert_eq!(headings(&english), HEADINGS, "{folder}/doc.md");
-        assert_eq!(headings(&chinese), HEADINGS_ZH, "{folder}/doc.zh.md");
-        assert_eq!(shape(&english), shape(&chinese), "{folder}: sentences of each section");
+    for rule in MODEL_RULES {
+        let directory = directory(rule);
+        let (english, chinese) = (read(&format!("{directory}/doc.md")), read(&format!("{directory}/doc.zh.md")));
+        assert_eq!(headings(&english), HEADINGS, "{directory}/doc.md");
+        assert_eq!(headings(&chinese), HEADINGS_ZH, "{directory}/doc.zh.md");
+        assert_eq!(shape(&english), shape(&chinese), "{directory}: sentences of each section");
         for line in english.lines().filter(|line| is_sentence(line)) {
-            assert!(line.ends_with(['.', ':']), "{folder}/doc.md: {line}");
+            assert!(line.ends_with(['.', ':']), "{directory}/doc.md: {line}");
             let inner = line.split(". ").skip(1).any(|rest| rest.starts_with(|c: char| c.is_uppercase()));
-            assert!(!inner, "{folder}/doc.md has two sentences in a line: {line}");
+            assert!(!inner, "{directory}/doc.md has two sentences in a line: {line}");
         }
         for line in chinese.lines().filter(|line| is_sentence(line)) {
-            assert!(line.ends_with(['。', '：']), "{folder}/doc.zh.md: {line}");
-            assert!(line.matches('。').count() <= 1, "{folder}/doc.zh.md has two sentences in a line: {line}");
+            assert!(line.ends_with(['。', '：']), "{directory}/doc.zh.md: {line}");
+            assert!(line.matches('。').count() <= 1, "{directory}/doc.zh.md has two sentences in a line: {line}");
         }
     }
 }
@@ -84,26 +96,26 @@ fn shape(page: &str) -> Vec<usize> {
 }
 
 #[test]
-fn findings_are_in_good_form() {
-    for check in ALL {
-        for (name, outcome) in bad(check) {
+fn findings_are_well_formed() {
+    for rule in MODEL_RULES {
+        for (name, outcome) in render_bad_fixtures(rule) {
             for finding in outcome.diagnostics.iter() {
-                assert_form(finding, &format!("{}/{name}", folder(check)));
+                assert_form(finding, &format!("{}/{name}", directory(rule)));
             }
         }
     }
 }
 
-/// One thought, lower-case, without a final period or a code; with a way out, and in both languages.
-pub(crate) fn assert_form(finding: &Diagnostic, place: &str) {
+/// Asserts the style of a finding: lower-case start, no final period, no code, a help text, and a Chinese translation.
+pub(crate) fn assert_form(finding: &Diagnostic, case: &str) {
     assert_said_in_chinese(finding);
-    let help = finding.help.as_deref().unwrap_or_else(|| panic!("{place}: no help: {}", finding.message));
+    let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));
     for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {
         let begins_well = text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
         let is_name = ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
-        assert!(begins_well || (is_name && text != finding.message), "{place}: begins with a capital: {text}");
-        assert!(!text.ends_with('.') && !text.is_empty(), "{place}: ends with a period: {text}");
-        assert!(!text.contains("RMQ"), "{place}: holds a code: {text}");
-        assert!(text.matches('`').count() % 2 == 0, "{place}: a backtick is open: {text}");
+        assert!(begins_well || (is_name && text != finding.message), "{case}: begins with a capital: {text}");
+        assert!(!text.ends_with('.') && !text.is_empty(), "{case}: ends with a period: {text}");
+        assert!(!text.contains("RMQ"), "{case}: holds a code: {text}");
+        assert!(text.matches('`').count() % 2 == 0, "{case}: a backtick is open: {text}");
     }
 }

@@ -1,4 +1,5 @@
-//! The examples render, and `tests/data/findings/examples.findings` holds everything that is found in them. `RMQ_BLESS=1` rewrites it.
+//! Every example renders, with exactly the findings in `tests/data/findings/examples.findings`. `RMQ_BLESS=1` updates
+//! it.
 
 use std::fmt::Write;
 
@@ -9,18 +10,18 @@ const FINDINGS: &str = "tests/data/findings/examples.findings";
 
 #[test]
 fn examples_render_with_the_findings_that_are_listed() {
-    let mut found = String::new();
+    let mut actual = String::new();
     for name in values_files("examples", "") {
         let outcome = render(&name, &read(&format!("examples/{name}")), None, &[]);
         assert!(outcome.manifests.is_some(), "{name} does not render");
-        let _ = writeln!(found, "{name}");
+        let _ = writeln!(actual, "{name}");
         for finding in outcome.diagnostics.iter() {
             assert_form(finding, &name);
-            let _ = writeln!(found, "  {}", outcome.concise(finding));
+            let _ = writeln!(actual, "  {}", outcome.concise(finding));
         }
     }
     if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(path(FINDINGS), &found).unwrap();
+        std::fs::write(path(FINDINGS), &actual).unwrap();
     }
-    assert_eq!(found, read(FINDINGS));
+    assert_eq!(actual, read(FINDINGS));
 }

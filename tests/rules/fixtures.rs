@@ -1,69 +1,71 @@
-//! The values in the folder of each rule: `bad*.yaml` break it, `good.yaml` breaks none.
+//! The fixtures in the directory of each model rule: `bad*.yaml` violate it, and `good.yaml` violates no rule.
 //!
-//! A comment that holds only codes names the findings of its line: `replicas: 2  # RMQ401`. Findings without a place
-//! stand in the first line: `# RMQ401 without a place`.
+//! A comment with only codes lists the expected findings of its line: `replicas: 2  # RMQ401`. Findings without a
+//! location are listed in the first line: `# RMQ401 without a place`.
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::checks::{ALL, Check};
+use rmq::analysis::lint::{MODEL_RULES, ModelRule};
 use rmq::diagnostic::Severity;
 
 use crate::call::{Outcome, path, read, render, values_files};
 
-pub(crate) const FOLDER: &str = "src/analysis/lint/checks";
+pub(crate) const RULES_DIRECTORY: &str = "src/analysis/lint/rules";
 
-/// Returns the folder of a rule.
-pub(crate) fn folder(check: &Check) -> String {
-    format!("{FOLDER}/{}", check.code.name.replace('-', "_"))
+pub(crate) fn directory(rule: &ModelRule) -> String {
+    format!("{RULES_DIRECTORY}/{}", rule.code.name.replace('-', "_"))
 }
 
-/// Returns what came of each `bad*.yaml` of a rule, with its name.
-pub(crate) fn bad(check: &Check) -> Vec<(String, Outcome)> {
-    let folder = folder(check);
-    let names = values_files(&folder, "bad");
-    names.into_iter().map(|name| (name.clone(), render(&name, &read(&format!("{folder}/{name}")), None, &[]))).collect()
+/// Renders each `bad*.yaml` of a rule, and returns the file names with the results.
+pub(crate) fn render_bad_fixtures(rule: &ModelRule) -> Vec<(String, Outcome)> {
+    let directory = directory(rule);
+    let names = values_files(&directory, "bad");
+    names
+        .into_iter()
+        .map(|name| (name.clone(), render(&name, &read(&format!("{directory}/{name}")), None, &[])))
+        .collect()
 }
 
-/// The codes that a text expects, each with its line.
+/// Returns the annotated codes of a fixture, each with its line number.
 fn expected(text: &str) -> BTreeSet<(Option<usize>, String)> {
     let mut expected = BTreeSet::new();
     for (index, line) in text.lines().enumerate() {
         let Some((_, comment)) = line.rsplit_once("# ") else { continue };
-        let (codes, place) = match comment.strip_suffix(" without a place") {
+        let (codes, line_number) = match comment.strip_suffix(" without a place") {
             Some(codes) => (codes, None),
             None => (comment, Some(index + 1)),
         };
-        let is_code = |word: &&str| word.strip_prefix("RMQ").is_some_and(|number| number.len() == 3);
-        expected.extend(codes.split(' ').filter(is_code).map(|code| (place, code.to_owned())));
+        let is_code = |token: &&str| token.strip_prefix("RMQ").is_some_and(|number| number.len() == 3);
+        expected.extend(codes.split(' ').filter(is_code).map(|code| (line_number, code.to_owned())));
     }
     expected
 }
 
 #[test]
-fn bad_values_give_the_findings_that_they_are_marked_with() {
-    for check in ALL {
-        for (name, outcome) in bad(check) {
-            let text = read(&format!("{}/{name}", folder(check)));
-            let found: BTreeSet<_> =
+fn bad_values_have_their_annotated_findings() {
+    for rule in MODEL_RULES {
+        for (name, outcome) in render_bad_fixtures(rule) {
+            let text = read(&format!("{}/{name}", directory(rule)));
+            let actual: BTreeSet<_> =
                 outcome.diagnostics.iter().map(|finding| (outcome.line(finding), finding.code.to_string())).collect();
             let all: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.concise(finding)).collect();
-            assert_eq!(found, expected(&text), "{}/{name}\n{}", folder(check), all.join("\n"));
-            assert!(outcome.diagnostics.iter().any(|finding| finding.code == check.code), "{}/{name}", folder(check));
-            for finding in outcome.diagnostics.iter().filter(|finding| finding.code != check.code) {
-                assert_ne!(finding.severity, Severity::Error, "{}/{name}: {}", folder(check), finding.message);
+            assert_eq!(actual, expected(&text), "{}/{name}\n{}", directory(rule), all.join("\n"));
+            assert!(outcome.diagnostics.iter().any(|finding| finding.code == rule.code), "{}/{name}", directory(rule));
+            for finding in outcome.diagnostics.iter().filter(|finding| finding.code != rule.code) {
+                assert_ne!(finding.severity, Severity::Error, "{}/{name}: {}", directory(rule), finding.message);
             }
         }
     }
 }
 
 #[test]
-fn the_words_of_every_finding_are_known() {
-    for check in ALL {
-        for (name, outcome) in bad(check) {
-            let own = outcome.diagnostics.iter().filter(|finding| finding.code == check.code);
-            let text: String = own.map(|finding| outcome.explained(finding)).collect();
+fn findings_match_their_snapshots() {
+    for rule in MODEL_RULES {
+        for (name, outcome) in render_bad_fixtures(rule) {
+            let findings = outcome.diagnostics.iter().filter(|finding| finding.code == rule.code);
+            let text: String = findings.map(|finding| outcome.explained(finding)).collect();
             let mut settings = insta::Settings::clone_current();
-            settings.set_snapshot_path(path(&folder(check)));
+            settings.set_snapshot_path(path(&directory(rule)));
             settings.set_prepend_module_to_snapshot(false);
             settings.set_omit_expression(true);
             settings.bind(|| insta::assert_snapshot!(name.trim_end_matches(".yaml"), text));
@@ -73,10 +75,10 @@ fn the_words_of_every_finding_are_known() {
 
 #[test]
 fn good_values_render_without_any_finding() {
-    for check in ALL {
-        let outcome = render("good.yaml", &read(&format!("{}/good.yaml", folder(check))), None, &[]);
+    for rule in MODEL_RULES {
+        let outcome = render("good.yaml", &read(&format!("{}/good.yaml", directory(rule))), None, &[]);
         let findings: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.concise(finding)).collect();
-        assert!(findings.is_empty(), "{}: {findings:?}", folder(check));
-        assert!(outcome.manifests.is_some_and(|manifests| !manifests.objects.is_empty()), "{}", folder(check));
+        assert!(findings.is_empty(), "{}: {findings:?}", directory(rule));
+        assert!(outcome.manifests.is_some_and(|manifests| !manifests.objects.is_empty()), "{}", directory(rule));
     }
 }

@@ -1,8 +1,8 @@
-//! No accepted key is without effect: every leaf of the field table is changed once, in values in which it acts.
+//! Every accepted key has an effect: each leaf of the field table is changed once, in values where it applies.
 //!
-//! A row of `flips.txt` is PATH BASE VALUE: the base is a file in `bases` or in `examples`, the value is JSON. `{a,b}` in
-//! a path stands for several rows, `[]` for the first item, `N` for group 0. `refused` before the value says that no
-//! other value is accepted.
+//! A row of `flips.txt` is `PATH BASE VALUE`. The base is a file in `bases` or `examples`, and the value is JSON. In a
+//! path, `{a,b}` expands to several rows, `[]` is the first item, and `N` is group 0. `refused` before the value marks
+//! a key that accepts no other value.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ use crate::contract::assert_form;
 
 struct Row {
     base: &'static str,
-    is_refused: bool,
+    is_rejected: bool,
     value: &'static str,
 }
 
@@ -34,18 +34,18 @@ fn every_value_has_an_effect() {
 }
 
 #[test]
-fn a_value_without_effect_is_called_so() {
+fn a_value_without_effect_is_reported() {
     let mut silent = BTreeSet::new();
     for name in ["minimal", "everything"] {
         let base = base(name);
-        let before = both(&base, None);
-        for (path, row) in rows().iter().filter(|(_, row)| !row.is_refused) {
-            let after = both(&base, Some(&expression(path, row)));
+        let before = render_with_smoke_test(&base, None);
+        for (path, row) in rows().iter().filter(|(_, row)| !row.is_rejected) {
+            let after = render_with_smoke_test(&base, Some(&expression(path, row)));
             let is_named = |finding: &Diagnostic| {
                 finding.code == code::IGNORED_KEY && finding.path.as_ref().is_some_and(|named| covers(named, path))
             };
-            let is_said = after.iter().flat_map(|outcome| outcome.diagnostics.iter()).any(is_named);
-            if effect(&before) == effect(&after) && !is_said {
+            let is_reported = after.iter().flat_map(|outcome| outcome.diagnostics.iter()).any(is_named);
+            if effect(&before) == effect(&after) && !is_reported {
                 silent.insert(format!("{path} in `{name}`"));
             }
         }
@@ -55,7 +55,8 @@ fn a_value_without_effect_is_called_so() {
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
-/// A permission that nothing needs, a part switched off that is not there, and values that the base has already.
+/// Changes that need no warning: an unused opt-in, a disabled component that is absent anyway, or a value that the base
+/// already has.
 const MAY_BE_SILENT: &[&str] = &[
     "acceptKnownDataLoss in",
     "acl.enabled in",
@@ -73,19 +74,19 @@ const MAY_BE_SILENT: &[&str] = &[
 pub(crate) fn mutations() -> Vec<(String, String)> {
     rows()
         .iter()
-        .filter(|(_, row)| !row.is_refused)
+        .filter(|(_, row)| !row.is_rejected)
         .map(|(path, row)| (base(row.base), expression(path, row)))
         .collect()
 }
 
 fn covers(named: &str, path: &str) -> bool {
-    let path = instance(path);
+    let path = concrete_path(path);
     path == named || path.strip_prefix(named).is_some_and(|rest| rest.starts_with(['.', '[']))
 }
 
 #[test]
 fn labels_and_annotations_reach_every_object_of_a_component() {
-    for (value, word, values) in [
+    for (value, name, values) in [
         ("namesrv", "namesrv", "everything"),
         ("broker", "broker", "everything"),
         ("controller", "controller", "minimal"),
@@ -94,43 +95,43 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
         ("metrics.exporter", "metrics", "everything"),
         ("topicsJob", "topics", "topics"),
     ] {
-        for knob in ["labels", "annotations"] {
-            let set = format!("{value}.{knob}={{\"example.com/team\": \"mq\"}}");
-            let manifests = render("base.yaml", &base(values), Some(&set), &[word]).manifests.unwrap();
-            for object in manifests.objects.iter().filter(|object| object.component.is_meant_by(word)) {
+        for field in ["labels", "annotations"] {
+            let set = format!("{value}.{field}={{\"example.com/team\": \"mq\"}}");
+            let manifests = render("base.yaml", &base(values), Some(&set), &[name]).manifests.unwrap();
+            for object in manifests.objects.iter().filter(|object| object.component.is_meant_by(name)) {
                 assert!(object.text.contains("example.com/team: mq"), "{set}: {}/{}", object.kind, object.name);
             }
         }
     }
 }
 
-/// Why the flip of a row proves nothing, if it does not.
+/// Returns why the change in a row is rejected or has no effect.
 fn failure(path: &str, row: &Row) -> Option<String> {
     let base = base(row.base);
     let set = expression(path, row);
-    let (before, after) = (both(&base, None), both(&base, Some(&set)));
+    let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set)));
     for finding in after.iter().flat_map(|outcome| outcome.diagnostics.iter()) {
         assert_form(finding, &set);
-        if finding.code.number < 100 && finding.code != code::IGNORED_KEY && !row.is_refused {
+        if finding.code.number < 100 && finding.code != code::IGNORED_KEY && !row.is_rejected {
             return Some(format!("{set} is not accepted in `{}`: {}", row.base, finding.message));
         }
     }
     (effect(&before) == effect(&after)).then(|| format!("{set} changes nothing in `{}`", row.base))
 }
 
-fn instance(path: &str) -> String {
+fn concrete_path(path: &str) -> String {
     path.replace("[]", "[0]").replace(".N.", ".0.")
 }
 
 fn expression(path: &str, row: &Row) -> String {
-    format!("{}={}", instance(path), row.value)
+    format!("{}={}", concrete_path(path), row.value)
 }
 
-fn both(base: &str, set: Option<&str>) -> [Outcome; 2] {
+fn render_with_smoke_test(base: &str, set: Option<&str>) -> [Outcome; 2] {
     [render("base.yaml", base, set, &[]), render("base.yaml", base, set, &["smoke-test"])]
 }
 
-/// Everything that a change may show in, but that the key is without effect.
+/// Returns all output that a change can affect, except the warning about an ineffective key.
 fn effect(outcomes: &[Outcome; 2]) -> Vec<String> {
     let mut effect = Vec::new();
     for outcome in outcomes {
@@ -144,8 +145,8 @@ fn effect(outcomes: &[Outcome; 2]) -> Vec<String> {
 }
 
 fn base(name: &str) -> String {
-    let own = format!("tests/rules/bases/{name}.yaml");
-    if path(&own).is_file() { read(&own) } else { read(&format!("examples/{name}.yaml")) }
+    let local_path = format!("tests/rules/bases/{name}.yaml");
+    if path(&local_path).is_file() { read(&local_path) } else { read(&format!("examples/{name}.yaml")) }
 }
 
 fn rows() -> BTreeMap<String, Row> {
@@ -155,21 +156,21 @@ fn rows() -> BTreeMap<String, Row> {
         let (base, value) = rest.trim_start().split_once(' ').unwrap();
         let value = value.trim_start();
         for path in expand(paths) {
-            let (is_refused, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
-            assert!(rows.insert(path.clone(), Row { base, is_refused, value }).is_none(), "{path} stands twice");
+            let (is_rejected, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
+            assert!(rows.insert(path.clone(), Row { base, is_rejected, value }).is_none(), "{path} stands twice");
         }
     }
     rows
 }
 
-/// Writes the first `{a,b}` of a path out, and the others of the results.
+/// Expands every `{a,b}` in a path.
 fn expand(path: &str) -> Vec<String> {
-    let Some((before, (words, after))) =
+    let Some((before, (choices, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     else {
         return vec![path.to_owned()];
     };
-    words.split(',').flat_map(|word| expand(&format!("{before}{word}{after}"))).collect()
+    choices.split(',').flat_map(|name| expand(&format!("{before}{name}{after}"))).collect()
 }
 
 fn leaves() -> BTreeSet<String> {

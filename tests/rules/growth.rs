@@ -1,4 +1,4 @@
-//! Growth renames nothing and moves no port.
+//! Adding groups or replicas renames no object and changes no port.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,14 +7,14 @@ use proptest::prelude::*;
 use crate::call::render;
 use rmq::values::Mode;
 
-const OUTSIDE: &str = "external: {type: nodePort, advertise: name}\nnodes:\n";
+const EXTERNAL: &str = "external: {type: nodePort, advertise: name}\nnodes:\n";
 
-/// Every object with its ports, as the lines that say them.
-fn ports(mode: Mode, is_outside: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
+/// Returns the port lines of each rendered object.
+fn ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
     let size = format!("groups: {groups}, replicas: {replicas}, groupPortStride: 40");
     let mut values = format!("mode: {}\nbroker: {{{size}}}\n", mode.word());
-    if is_outside {
-        values.push_str(OUTSIDE);
+    if is_external {
+        values.push_str(EXTERNAL);
         values.extend((0..replicas).map(|node| format!("- {{name: node{node}, address: 192.168.1.{}}}\n", node + 1)));
     }
     let outcome = render("values.yaml", &values, None, &[]);
@@ -25,7 +25,8 @@ fn ports(mode: Mode, is_outside: bool, groups: u32, replicas: u32) -> BTreeMap<S
     objects.iter().map(named).collect()
 }
 
-/// The labels that tell groups and modes apart, and the ports of a Service or container, not those that a probe asks; of a ConfigMap each port with its file.
+/// Returns the group and mode labels, and the Service and container ports, but not probe ports. For a `ConfigMap`,
+/// returns each port and address with its file name.
 fn port_lines(kind: &str, text: &str) -> BTreeSet<String> {
     let mut file = "";
     let mut lines = BTreeSet::new();
@@ -51,14 +52,14 @@ proptest! {
     #[test]
     fn names_and_ports_are_stable(
         mode in prop::sample::select(Mode::ALL),
-        is_outside: bool,
+        is_external: bool,
         (groups, more_groups) in (1..5_u32, 0..4_u32),
         (replicas, more_replicas) in (0..3_usize, 0..3_usize),
     ) {
         let sizes = if mode == Mode::Standalone { [1; 5] } else { [3, 3, 5, 7, 9] };
         let (small, large) = (sizes[replicas], sizes[(replicas + more_replicas).min(4)]);
-        let before = ports(mode, is_outside, groups, small);
-        let after = ports(mode, is_outside, groups + more_groups, large);
+        let before = ports(mode, is_external, groups, small);
+        let after = ports(mode, is_external, groups + more_groups, large);
         for (object, ports) in before {
             let Some(grown) = after.get(&object) else { return Err(TestCaseError::fail(format!("{object} is gone"))) };
             let lost: Vec<_> = ports.difference(grown).collect();

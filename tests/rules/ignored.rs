@@ -1,4 +1,4 @@
-//! Keys that the rest of the values makes ineffective, and steps that follow the values.
+//! Keys that other values make ineffective, and install notes that depend on the values.
 
 use rmq::diagnostic::code;
 use rmq::i18n::Language;
@@ -7,7 +7,7 @@ use rmq::render::install_notes::Typed;
 use crate::call::render;
 
 #[test]
-fn keys_without_effect_are_named() {
+fn ineffective_keys_are_reported() {
     let local = "nodes: [{name: a, address: 10.0.0.1}, {name: b}, {name: c}]\nbroker: {persistence: {type: local}}\n";
     for (values, want) in [
         (local, &["nodes[0].address"][..]),
@@ -25,7 +25,7 @@ fn keys_without_effect_are_named() {
 }
 
 #[test]
-fn folders_are_given_to_the_user_of_the_group_on_the_nodes_where_it_may_run() {
+fn install_notes_chown_the_store_directory_on_each_eligible_node() {
     let nodes = "nodes: [{name: a}, {name: b}, {name: c}]\n";
     for (kind, node) in [("local", "b"), ("hostPath", "every node")] {
         let values =
@@ -34,8 +34,8 @@ fn folders_are_given_to_the_user_of_the_group_on_the_nodes_where_it_may_run() {
             .manifests
             .unwrap()
             .next_steps(&Typed::piped("rmq render …"), Language::English);
-        let folder = "/var/lib/rocketmq/default/rocketmq-broker-1";
-        let line = format!("{node}: mkdir -p {folder} && chown 1000:1000 {folder}");
+        let directory = "/var/lib/rocketmq/default/rocketmq-broker-1";
+        let line = format!("{node}: mkdir -p {directory} && chown 1000:1000 {directory}");
         assert!(steps.contains(&line), "{kind}\n{steps}");
     }
 }

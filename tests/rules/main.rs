@@ -1,5 +1,5 @@
-//! The rules about a cluster and the values that they speak of: every rule has fixtures that break and keep it, every
-//! value has an effect, and growth moves nothing.
+//! Tests of the lint rules and of the values: each model rule has failing and passing fixtures, each value has an
+//! effect, and scaling up changes no name or port.
 
 #![allow(
     clippy::disallowed_methods,
@@ -13,7 +13,6 @@ mod contract;
 mod examples;
 mod fixtures;
 mod flips;
-mod foreign;
 mod growth;
 mod ignored;
 #[path = "../known/mod.rs"]
@@ -22,5 +21,6 @@ mod manifests;
 mod messages;
 mod node_ports;
 mod object_size;
+mod reserved_names;
 mod same_answer;
-mod taken;
+mod third_party;

@@ -1,10 +1,10 @@
-//! The law of the one model: what is said of values is said of their manifests too, at the line that says it.
+//! A model rule that reports some values also reports the manifests rendered from them, at the corresponding line.
 //!
-//! `tests/data/findings/manifests.findings` holds it all; `RMQ_BLESS=1` rewrites it.
+//! The golden file is `tests/data/findings/manifests.findings`. `RMQ_BLESS=1` updates it.
 
 use std::fmt::Write;
 
-use rmq::analysis::lint::checks::{ALL, Check, Rule};
+use rmq::analysis::lint::{MODEL_RULES, ModelCheck, ModelRule};
 use rmq::cluster::{self, RequestedRelease};
 use rmq::diagnostic::Diagnostic;
 use rmq::diagnostic::source::Sources;
@@ -14,12 +14,12 @@ use rmq::values::{self, Input};
 
 use crate::call::{path, read, values_files};
 use crate::contract::assert_form;
-use crate::fixtures::folder;
+use crate::fixtures::directory;
 
 const FINDINGS: &str = "tests/data/findings/manifests.findings";
 
-/// Values whose fault their manifests do not show, with the reason.
-const UNSEEN: [(&str, &str); 10] = [
+/// The fixtures whose problem is not reported for their manifests, each with the reason.
+const UNDETECTED: [(&str, &str); 10] = [
     ("heap-above-limit/bad-topics-job.yaml", "lint checks the containers of servers, not Jobs"),
     ("advertise-mismatch/bad-load-balancer.yaml", "such names may lead to load balancers that others have made"),
     ("advertise-mismatch/bad-no-node-ports.yaml", "the Services with node ports can stand in a file that nobody gave"),
@@ -32,7 +32,7 @@ const UNSEEN: [(&str, &str); 10] = [
     ("version-unfit/bad-older.yaml", "what we have not tried is no fault of a cluster that runs"),
 ];
 
-/// Renders values, whatever is wrong with them.
+/// Renders values without running the lint rules.
 fn manifests(text: &str) -> String {
     let mut sources = Sources::new();
     let inputs = [Input::File(sources.add("values.yaml", text))];
@@ -42,31 +42,31 @@ fn manifests(text: &str) -> String {
     objects.iter().flat_map(|object| ["---\n", &object.text]).collect()
 }
 
-pub(crate) struct Seen {
+pub(crate) struct LintRun {
     sources: Sources,
     pub(crate) linted: Linted,
 }
 
-pub(crate) fn lint(text: String) -> Seen {
+pub(crate) fn lint(text: String) -> LintRun {
     let mut sources = Sources::new();
     let files = [sources.add("manifests.yaml", text)];
     let linted = pipeline::lint(&sources, &files);
-    Seen { sources, linted }
+    LintRun { sources, linted }
 }
 
-impl Seen {
+impl LintRun {
     pub(crate) fn line(&self, finding: &Diagnostic) -> &str {
-        let place = finding.location.unwrap_or_else(|| panic!("no place: {}", finding.message));
-        let source = self.sources.get(place.source).unwrap();
-        source.text.lines().nth(source.position(place.span.start).line - 1).unwrap().trim()
+        let location = finding.location.unwrap_or_else(|| panic!("no place: {}", finding.message));
+        let source = self.sources.get(location.source).unwrap();
+        source.text.lines().nth(source.position(location.span.start).line - 1).unwrap().trim()
     }
 
-    fn told(&self) -> String {
-        let mut told = String::new();
+    fn report(&self) -> String {
+        let mut report = String::new();
         for finding in self.linted.findings.iter() {
             assert_form(finding, "manifests");
             let _ = writeln!(
-                told,
+                report,
                 "  {}[{}] {} | {}",
                 finding.severity.word(),
                 finding.code,
@@ -74,51 +74,51 @@ impl Seen {
                 self.line(finding)
             );
         }
-        told
+        report
     }
 }
 
-fn is_for_manifests(check: &Check) -> bool {
-    matches!(check.rule, Rule::Model(_) | Rule::Both(..))
+fn is_for_manifests(rule: &ModelRule) -> bool {
+    matches!(rule.rule, ModelCheck::Model(_) | ModelCheck::Both(..))
 }
 
 #[test]
-fn manifests_are_told_what_their_values_are_told() {
-    let mut told = String::new();
+fn manifests_have_the_findings_of_their_values() {
+    let mut report = String::new();
     let mut missing = Vec::new();
-    for check in ALL.iter().filter(|check| is_for_manifests(check)) {
-        let folder = folder(check);
-        for name in values_files(&folder, "bad") {
-            let seen = lint(manifests(&read(&format!("{folder}/{name}"))));
-            let place = format!("{}/{name}", check.code.name);
-            let _ = write!(told, "{place}\n{}", seen.told());
-            let is_found = seen.linted.findings.iter().any(|finding| finding.code == check.code);
-            let is_listed = UNSEEN.iter().any(|(known, _)| *known == place);
+    for rule in MODEL_RULES.iter().filter(|rule| is_for_manifests(rule)) {
+        let directory = directory(rule);
+        for name in values_files(&directory, "bad") {
+            let run = lint(manifests(&read(&format!("{directory}/{name}"))));
+            let case = format!("{}/{name}", rule.code.name);
+            let _ = write!(report, "{case}\n{}", run.report());
+            let is_found = run.linted.findings.iter().any(|finding| finding.code == rule.code);
+            let is_listed = UNDETECTED.iter().any(|(known, _)| *known == case);
             if is_found == is_listed {
-                missing.push(place);
+                missing.push(case);
             }
         }
     }
     for name in values_files("examples", "") {
-        let _ = write!(told, "examples/{name}\n{}", lint(manifests(&read(&format!("examples/{name}")))).told());
+        let _ = write!(report, "examples/{name}\n{}", lint(manifests(&read(&format!("examples/{name}")))).report());
     }
     if std::env::var_os("RMQ_BLESS").is_some() {
-        std::fs::write(path(FINDINGS), &told).unwrap();
+        std::fs::write(path(FINDINGS), &report).unwrap();
     }
-    assert!(missing.is_empty(), "{missing:#?}\n{told}");
-    assert_eq!(told, read(FINDINGS));
+    assert!(missing.is_empty(), "{missing:#?}\n{report}");
+    assert_eq!(report, read(FINDINGS));
 }
 
 #[test]
-fn manifests_of_good_values_are_told_nothing() {
-    let mut loud = String::new();
-    for check in ALL {
-        let folder = folder(check);
-        let seen = lint(manifests(&read(&format!("{folder}/good.yaml"))));
-        assert!(seen.linted.seen > 0, "{folder}: nothing was recognised");
-        if !seen.linted.findings.is_empty() {
-            let _ = write!(loud, "{folder}\n{}", seen.told());
+fn manifests_of_good_values_have_no_findings() {
+    let mut unexpected = String::new();
+    for rule in MODEL_RULES {
+        let directory = directory(rule);
+        let run = lint(manifests(&read(&format!("{directory}/good.yaml"))));
+        assert!(run.linted.seen > 0, "{directory}: nothing was recognised");
+        if !run.linted.findings.is_empty() {
+            let _ = write!(unexpected, "{directory}\n{}", run.report());
         }
     }
-    assert!(loud.is_empty(), "{loud}");
+    assert!(unexpected.is_empty(), "{unexpected}");
 }

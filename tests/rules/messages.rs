@@ -1,4 +1,5 @@
-//! What findings about manifests and config files say: real figures, new key names, exact lines, and no values.
+//! The text of findings about manifests and config files: actual figures, new key names, exact lines, and no config
+//! values.
 
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Verdict};
@@ -33,9 +34,9 @@ fn edited(name: &str, edits: &[(&str, &str)]) -> String {
 
 #[track_caller]
 fn assert_findings(name: &str, text: &str, want: &[&str]) {
-    let found = findings(&[(name, text)]);
-    let is_same = found.len() == want.len() && found.iter().zip(want).all(|(found, want)| found.contains(want));
-    assert!(is_same, "want {want:#?}, got {found:#?}");
+    let actual = findings(&[(name, text)]);
+    let is_same = actual.len() == want.len() && actual.iter().zip(want).all(|(actual, want)| actual.contains(want));
+    assert!(is_same, "want {want:#?}, got {actual:#?}");
 }
 
 #[test]
@@ -118,8 +119,8 @@ fn findings_about_lines_do_not_quote_values() {
     for line in
         ["brokerIP2=a$MARKER", "brokerIP2=a # MARKER", "brokerIP2=a brokerId=MARKER", "brokerIP1=a MARKER", "a＝MARKER"]
     {
-        let found = findings(&[("broker.conf", &format!("brokerName=a\nbrokerId=0\n{line}\n"))]);
-        assert!(found.len() == 1 && !found.concat().contains("MARKER"), "{found:?}");
+        let actual = findings(&[("broker.conf", &format!("brokerName=a\nbrokerId=0\n{line}\n"))]);
+        assert!(actual.len() == 1 && !actual.concat().contains("MARKER"), "{actual:?}");
     }
 }
 

@@ -8,7 +8,7 @@ use crate::messages::findings;
 const NODES: &str =
     "nodes: [{name: n1, address: 192.0.2.1}, {name: n2, address: 192.0.2.2}, {name: n3, address: 192.0.2.3}]";
 
-/// `first` is the first of the ports, in thousands.
+/// Returns a `RocketMQCluster` whose ports start at `first` times 1000.
 fn document(name: &str, exposure: &str, first: u16) -> String {
     let ports =
         format!("broker: {{port: {first}011, persistence: {{type: local}}}}, namesrv: {{nodePort: {first}001}}");
@@ -33,18 +33,18 @@ fn clashes(files: &[&str]) -> Vec<String> {
 fn two_clusters_with_the_same_node_ports_get_one_finding() {
     let [first, second] = ["a", "b"].map(|name| document(name, "nodePort", 30));
     let moved = document("b", "nodePort", 31);
-    for one in [&first, &rendered(&first)] {
+    for input in [&first, &rendered(&first)] {
         for other in [&second, &rendered(&second)] {
-            assert_eq!(clashes(&[&format!("{one}{other}")]), ["error[RMQ504]"]);
+            assert_eq!(clashes(&[&format!("{input}{other}")]), ["error[RMQ504]"]);
         }
-        assert_eq!(clashes(&[one, &second]), ["warning[RMQ504]"]);
-        assert_eq!(clashes(&[one, &rendered(&moved)]), [""; 0]);
+        assert_eq!(clashes(&[input, &second]), ["warning[RMQ504]"]);
+        assert_eq!(clashes(&[input, &rendered(&moved)]), [""; 0]);
     }
     assert_eq!(clashes(&[&first, &rendered(&first)]), [""; 0], "a document and its own output");
 }
 
 #[test]
-fn a_service_of_another_application_can_take_the_port() {
+fn a_service_of_another_application_can_clash() {
     let service = |name: &str, port: u16| {
         format!(
             "---\napiVersion: v1\nkind: Service\nmetadata: {{name: {name}}}\nspec: {{type: NodePort, ports: [{{port: 80, nodePort: {port}}}]}}\n"

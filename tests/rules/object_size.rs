@@ -7,7 +7,10 @@ use crate::known::assert_said_in_chinese;
 fn outcome(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);
-    (finding.inspect(|it| assert_said_in_chinese(it)).map(|it| it.severity.word()), outcome.manifests.is_some())
+    (
+        finding.inspect(|finding| assert_said_in_chinese(finding)).map(|finding| finding.severity.word()),
+        outcome.manifests.is_some(),
+    )
 }
 
 /// etcd stores protobuf, which is smaller than YAML: a Job with 1.7 MB of YAML can still fit.

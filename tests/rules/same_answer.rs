@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use rmq::analysis::lint::checks::{self, Rule};
+use rmq::analysis::lint::{MODEL_RULES, ModelCheck, ModelRule};
 use rmq::analysis::survival::{Assessment, Loss, Setup};
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Severity;
@@ -47,7 +47,7 @@ const PATCHES: &[(&str, &str)] = &[
     ("namesrv", "{replicas: 3}"),
 ];
 
-/// Returns values that render, each with its manifests. Of the mutations, it takes every `step`th.
+/// Returns valid values with their manifests, including every `step`th mutation.
 fn inputs(step: usize) -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
     let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
@@ -79,26 +79,30 @@ fn lint(text: &str) -> BTreeSet<(u16, Severity)> {
     let mut sources = Sources::new();
     let file = sources.add("input.yaml", text);
     let findings = pipeline::lint(&sources, &[file]).findings;
-    for place in findings.iter().filter_map(|finding| finding.location) {
-        assert!(sources.slice(place).is_some(), "a finding points outside of {text}");
+    for location in findings.iter().filter_map(|finding| finding.location) {
+        assert!(sources.slice(location).is_some(), "a finding points outside of {text}");
     }
     findings.iter().map(|finding| (finding.code.number, finding.severity)).collect()
 }
 
-/// Returns true for a finding that needs more than manifests tell.
+/// Returns true for a finding that manifests lack the information for.
 fn needs_values(code: u16) -> bool {
-    let is_of_model = |check: &&checks::Check| check.code.number == code && matches!(check.rule, Rule::Model(_));
-    // RMQ402 needs the address of each broker, RMQ405 also warns of untested versions, RMQ501 and RMQ502 need `external`.
-    !checks::ALL.iter().any(is_of_model) || [402, 405, 501, 502].contains(&code)
+    let is_model_rule = |rule: &&ModelRule| rule.code.number == code && matches!(rule.rule, ModelCheck::Model(_));
+    // RMQ402 needs the address of each broker, RMQ405 also warns of untested versions, RMQ501 and RMQ502 need
+    // `external`.
+    !MODEL_RULES.iter().any(is_model_rule) || [402, 405, 501, 502].contains(&code)
 }
 
 fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
-    let (of_values, of_manifests) = (lint(values), lint(manifests));
-    let has = |all: &BTreeSet<(u16, Severity)>, code, least| all.iter().any(|one| one.0 == code && one.1 >= least);
-    let missing = of_manifests.iter().filter(|(code, level)| !has(&of_values, *code, *level.min(&Severity::Warning)));
+    let (from_values, from_manifests) = (lint(values), lint(manifests));
+    let has = |all: &BTreeSet<(u16, Severity)>, code, minimum| {
+        all.iter().any(|finding| finding.0 == code && finding.1 >= minimum)
+    };
+    let missing =
+        from_manifests.iter().filter(|(code, level)| !has(&from_values, *code, *level.min(&Severity::Warning)));
     let surplus =
-        of_values.iter().filter(|(code, _)| !has(&of_manifests, *code, Severity::Info) && !needs_values(*code));
-    let errors = of_values.iter().filter(|(_, severity)| *severity == Severity::Error);
+        from_values.iter().filter(|(code, _)| !has(&from_manifests, *code, Severity::Info) && !needs_values(*code));
+    let errors = from_values.iter().filter(|(_, severity)| *severity == Severity::Error);
     let missing = missing.map(|finding| format!("only the manifests have {finding:?}"));
     let surplus = surplus.map(|finding| format!("only the values have {finding:?}"));
     missing.chain(surplus).chain(errors.map(|finding| format!("the values render, but have {finding:?}"))).collect()
@@ -114,26 +118,27 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", values));
     let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
-    let (of_values, mut others) = (setup(values), vec![]);
-    // Only values list the nodes: which of them clients dial, and whether there is one for each broker.
-    let model = of_values.model();
-    let has_entrance = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
-    if !has_entrance && !(1..*cluster.brokers.replicas as usize).contains(&model.nodes.len()) {
+    let (from_values, mut others) = (setup(values), vec![]);
+    // Only values list the nodes, which determine the addresses of external clients and whether each broker has a node.
+    let model = from_values.model();
+    let has_external_proxy = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
+    if !has_external_proxy && !(1..*cluster.brokers.replicas as usize).contains(&model.nodes.len()) {
         others.push(("manifests", setup(manifests)));
     }
-    // The page reads values without rendering them, and says that it leaves out patches.
+    // The web UI reads values without rendering them, so it ignores patches and says so.
     if cluster.patches.is_empty() {
         others.push(("page", Setup::from(&cluster)));
     }
     let master = model.brokers[0].teams[0].pods[0].clone();
     let mut differences = Vec::new();
     for loss in [Loss::OneNode, Loss::TwoNodes, Loss::Named(vec![master]), Loss::Named(vec!["node1".to_owned()])] {
-        let answer =
-            |setup: &Setup| setup.assess(&loss).map(|one: Assessment| (one.outcome().clone(), one.is_pause_measured()));
-        let expected = answer(&of_values);
+        let answer = |setup: &Setup| {
+            setup.assess(&loss).map(|result: Assessment| (result.outcome().clone(), result.is_pause_measured()))
+        };
+        let expected = answer(&from_values);
         differences.extend(expected.as_ref().err().map(|why| format!("{loss:?} is unknown: {why}")));
-        for (name, found) in others.iter().map(|(name, other)| (name, answer(other))) {
-            differences.extend((found != expected).then(|| format!("{loss:?}: {expected:?}, but {name}: {found:?}")));
+        for (name, actual) in others.iter().map(|(name, other)| (name, answer(other))) {
+            differences.extend((actual != expected).then(|| format!("{loss:?}: {expected:?}, but {name}: {actual:?}")));
         }
     }
     differences
@@ -178,11 +183,11 @@ fn a_finding_of_the_manifests_is_a_warning_at_the_value_that_causes_it() {
         let mut sources = Sources::new();
         let file = sources.add("values.yaml", values);
         let findings = pipeline::lint(&sources, &[file]).findings;
-        let own = findings.iter().filter(|finding| finding.code.number == code).map(|finding| {
+        let matching = findings.iter().filter(|finding| finding.code.number == code).map(|finding| {
             let line = sources.get(file).unwrap().position(finding.location.unwrap().span.start).line;
             (finding.severity, line, finding.path.clone().unwrap())
         });
-        assert_eq!(own.collect::<Vec<_>>(), [(Severity::Warning, line, path.to_owned())], "{values}");
-        assert!(render("values.yaml", values, None, &[]).diagnostics.iter().all(|one| one.code.number != code));
+        assert_eq!(matching.collect::<Vec<_>>(), [(Severity::Warning, line, path.to_owned())], "{values}");
+        assert!(render("values.yaml", values, None, &[]).diagnostics.iter().all(|finding| finding.code.number != code));
     }
 }

@@ -10,16 +10,16 @@ use crate::k8s::documents::{self, Document};
 
 const COMMENT: &str = "rmq:ignore";
 const ANNOTATION: &str = "rmq.dev/ignore";
-const EXAMPLE: &str = "write code and reason: `# rmq:ignore RMQ510 only for tests`";
+const EXAMPLE_HELP: &str = "write code and reason: `# rmq:ignore RMQ510 only for tests`";
 
 /// Suppresses the findings of some codes that start within a span.
 struct Ignore<'a> {
     codes: Vec<Code>,
-    /// Words that look like codes but are none.
+    /// Tokens that look like codes but match no rule.
     unknown: Vec<&'a str>,
     has_reason: bool,
     span: Span,
-    place: Location,
+    location: Location,
 }
 
 /// Removes the findings that the files suppress, and reports each suppression that has no effect.
@@ -28,12 +28,12 @@ struct Ignore<'a> {
 /// `ignore-without-effect`.
 pub fn known(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> Diagnostics {
     let key = |code: Code, source: SourceId, offset: u32| [code.number.into(), source.index(), offset as usize];
-    let place = |finding: &Diagnostic| finding.location.map(|at| key(finding.code, at.source, at.span.start));
+    let finding_key = |finding: &Diagnostic| finding.location.map(|at| key(finding.code, at.source, at.span.start));
     let mut is_suppressed = BTreeMap::new();
-    is_suppressed.extend(findings.iter().filter_map(place).map(|place| (place, false)));
+    is_suppressed.extend(findings.iter().filter_map(finding_key).map(|key| (key, false)));
     let mut warnings = Diagnostics::new();
-    for ignore in files.iter().flat_map(|file| ignores(*file, sources.text(*file))) {
-        let (source, mut is_used) = (ignore.place.source, false);
+    for ignore in files.iter().flat_map(|file| parse_ignores(*file, sources.text(*file))) {
+        let (source, mut is_used) = (ignore.location.source, false);
         for code in ignore.codes.iter().filter(|_| ignore.has_reason) {
             for (_, flag) in
                 is_suppressed.range_mut(key(*code, source, ignore.span.start)..key(*code, source, ignore.span.end))
@@ -41,28 +41,28 @@ pub fn known(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> D
                 (*flag, is_used) = (true, true);
             }
         }
-        warnings.extend(ignore.unknown.iter().map(|word| unknown_code(word).at(ignore.place)).collect());
+        warnings.extend(ignore.unknown.iter().map(|token| unknown_code(token).at(ignore.location)).collect());
         let (message, help) = match ignore {
             _ if is_used || !ignore.unknown.is_empty() => continue,
-            Ignore { ref codes, .. } if codes.is_empty() => ("this ignores nothing: it names no code", EXAMPLE),
-            Ignore { has_reason: false, .. } => ("this ignores nothing: it has no reason", EXAMPLE),
+            Ignore { ref codes, .. } if codes.is_empty() => ("this ignores nothing: it names no code", EXAMPLE_HELP),
+            Ignore { has_reason: false, .. } => ("this ignores nothing: it has no reason", EXAMPLE_HELP),
             _ => ("nothing is found here any more that this ignores", "take it out"),
         };
-        warnings.push(Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).at(ignore.place).help(help));
+        warnings.push(Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).at(ignore.location).help(help));
     }
-    let is_kept = |finding: &&Diagnostic| place(finding).is_none_or(|place| is_suppressed.get(&place) != Some(&true));
+    let is_kept = |finding: &&Diagnostic| finding_key(finding).is_none_or(|key| is_suppressed.get(&key) != Some(&true));
     findings.iter().filter(is_kept).chain(warnings.iter()).cloned().collect()
 }
 
 /// Returns the warning for a suppression that names no existing code.
-pub(crate) fn unknown_code(word: &str) -> Diagnostic {
-    let message = say!("`{}` is neither a code nor a rule name, so it ignores nothing", word);
-    let help = nearest_name(word)
+pub(crate) fn unknown_code(token: &str) -> Diagnostic {
+    let message = say!("`{}` is neither a code nor a rule name, so it ignores nothing", token);
+    let help = nearest_name(token)
         .map_or_else(|| say!("use a code or name from a finding, such as `RMQ510`"), Sentence::suggestion);
     Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).help(help)
 }
 
-fn ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
+fn parse_ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
     let mut all = Vec::new();
     if !text.contains(COMMENT) && !text.contains(ANNOTATION) {
         return all;
@@ -72,30 +72,30 @@ fn ignores(file: SourceId, text: &str) -> Vec<Ignore<'_>> {
     let (mut start, mut next) = (text.len(), None);
     for line in text.split_inclusive('\n').rev() {
         start -= line.len();
-        let own = Span::new(start, start + line.len());
+        let line_span = Span::new(start, start + line.len());
         if !line.trim_start().starts_with('#') {
-            next = Some(own);
+            next = Some(line_span);
         }
         let is_comment = line.contains('#') && line.contains(COMMENT);
         let Some((before, rest)) = line.split_once(if is_comment { COMMENT } else { ANNOTATION }) else { continue };
-        let document = || documents.get(documents.partition_point(|span| span.end <= own.start)).copied();
-        let span = if is_comment { next } else { document() }.unwrap_or(own);
-        let place = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
-        all.push(parse(rest, span, place));
+        let document = || documents.get(documents.partition_point(|span| span.end <= line_span.start)).copied();
+        let span = if is_comment { next } else { document() }.unwrap_or(line_span);
+        let location = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
+        all.push(parse(rest, span, location));
     }
     all.reverse();
     all
 }
 
 /// Reads the codes and the reason. After the first word, a bare number belongs to the reason.
-fn parse(text: &str, span: Span, place: Location) -> Ignore<'_> {
-    let mut ignore = Ignore { codes: Vec::new(), unknown: Vec::new(), has_reason: false, span, place };
-    let words = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|word| !word.is_empty());
-    for (index, word) in words.enumerate() {
-        let number = word.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));
-        match find_code(word).filter(|_| index == 0 || word.starts_with(char::is_alphabetic)) {
+fn parse(text: &str, span: Span, location: Location) -> Ignore<'_> {
+    let mut ignore = Ignore { codes: Vec::new(), unknown: Vec::new(), has_reason: false, span, location };
+    let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
+    for (index, token) in tokens.enumerate() {
+        let number = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));
+        match find_code(token).filter(|_| index == 0 || token.starts_with(char::is_alphabetic)) {
             Some(code) => ignore.codes.push(code),
-            None if number.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => ignore.unknown.push(word),
+            None if number.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => ignore.unknown.push(token),
             None => {
                 ignore.has_reason = true;
                 break;

@@ -1,15 +1,16 @@
-//! What a file is: found out from what it holds, not from its name.
+//! Classifies an input file by its content rather than its name.
 
 use std::borrow::Cow;
 
 use super::relevance::has_signature;
-use super::settings::file_of;
+use super::settings::config_file_kind;
 use crate::analysis::discovery::{ConfigMap, ConfigText, Place};
 use crate::cluster::{Fact, Role};
 use crate::diagnostic::shell::shell_word;
 use crate::diagnostic::source::{Location, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::k8s::documents;
+use crate::k8s::view::{Container, POD_SPEC, PodSpec, WorkloadKind};
 use crate::rocketmq::keys::versions_with;
 use crate::values;
 use crate::yaml::{FieldPath, Mapping, Node};
@@ -17,20 +18,20 @@ use crate::yaml::{FieldPath, Mapping, Node};
 /// A file that cannot be linted as it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Left {
-    /// A template of a chart.
+    /// A Helm template.
     Template,
-    /// Values of a chart of others, or something else.
+    /// Values of another chart, or unrecognized YAML.
     ChartValues,
-    /// What Docker Compose reads.
+    /// A Docker Compose file.
     Compose,
-    /// What kustomize reads.
+    /// A kustomization.
     Kustomization,
-    /// Settings of something else, line by line.
+    /// The `key=value` config of another program.
     Settings,
 }
 
 impl Left {
-    /// Returns what a text is, if it has to become manifests first; `node` is its only document, if it can be read.
+    /// Classifies a file that cannot be linted directly. `node` is its only document, if that is valid YAML.
     pub fn of(text: &str, node: Option<&Node>) -> Option<Self> {
         const ACTIONS: [&str; 8] =
             [".Values.", ".Release.", ".Chart.", ".Files.", "{{- define", "{{- include", "{{ include", "{{- end"];
@@ -52,10 +53,10 @@ impl Left {
         if has("resources") && ["images", "patches", "namespace", "configMapGenerator"].iter().any(|key| has(key)) {
             return Some(Self::Kustomization);
         }
-        is_of_others(fields).then_some(Self::ChartValues)
+        is_third_party_values(fields).then_some(Self::ChartValues)
     }
 
-    /// Returns what to do with it instead.
+    /// Returns the message and the help for a file of this kind.
     pub fn say(self, name: &str) -> (Sentence, Sentence) {
         match self {
             Self::Template => (
@@ -84,7 +85,7 @@ impl Left {
         }
     }
 
-    /// Returns the finding for whoever named just this file.
+    /// Returns the error for a file that the user named explicitly.
     pub fn refuse(self, sources: &Sources, at: Location) -> Diagnostic {
         let name = sources.get(at.source).map_or("", |source| source.name.as_str());
         let (message, help) = self.say(name);
@@ -92,28 +93,30 @@ impl Left {
     }
 }
 
-/// Returns true for a piece of a workload that kustomize puts into another: no labels, and nothing that it runs.
+/// Returns true for a kustomize patch of a workload: it has no selector, no Pod metadata and no command.
 pub fn is_patch(node: &Node) -> bool {
+    let kind = node.get("kind").and_then(Node::as_str).and_then(WorkloadKind::from_name);
     let is_workload =
-        matches!(node.get("kind").and_then(Node::as_str), Some("Deployment" | "StatefulSet" | "DaemonSet"));
+        matches!(kind, Some(WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet));
     let has = |path: &[&str]| path.iter().try_fold(node, |node, key| node.get(key)).is_some();
-    let containers = node.at(&FieldPath::from(["spec", "template", "spec"])).map(|pod| pod.items("containers"));
-    let runs = |container: &Node| ["command", "args"].iter().any(|field| container.get(field).is_some());
+    let pod = node.at(&FieldPath::from(POD_SPEC)).map(PodSpec::new);
+    let has_command = |container: Container<'_>| ["command", "args"].iter().any(|field| container.get(field).is_some());
     is_workload
         && !has(&["spec", "selector"])
         && !has(&["spec", "template", "metadata"])
-        && !containers.unwrap_or_default().iter().any(runs)
+        && !pod.is_some_and(|pod| pod.containers().any(has_command))
 }
 
-/// Returns true if most fields are neither fields of the values nor misspelt ones.
-pub(super) fn is_of_others(fields: &Mapping) -> bool {
-    let is_ours = |name: &str| is_values_key(name) || matches!(name, "apiVersion" | "kind" | "metadata" | "spec");
-    let is_near = |name: &str| crate::diagnostic::nearest(name, values_keys()).is_some();
-    let (ours, others): (Vec<_>, Vec<_>) = fields.iter().partition(|entry| is_ours(&entry.key));
-    !others.is_empty()
-        && others.len() >= ours.len()
+/// Returns true if at least half of the top-level keys are unknown to `rmq`, and none of those is a typo of a known
+/// key.
+pub(super) fn is_third_party_values(fields: &Mapping) -> bool {
+    let is_known = |name: &str| is_values_key(name) || matches!(name, "apiVersion" | "kind" | "metadata" | "spec");
+    let is_typo = |name: &str| crate::diagnostic::nearest(name, values_keys()).is_some();
+    let (known, unknown): (Vec<_>, Vec<_>) = fields.iter().partition(|entry| is_known(&entry.key));
+    !unknown.is_empty()
+        && unknown.len() >= known.len()
         && !has_signature(fields)
-        && !others.iter().any(|entry| is_near(&entry.key))
+        && !unknown.iter().any(|entry| is_typo(&entry.key))
 }
 
 fn values_keys() -> impl Iterator<Item = &'static str> {
@@ -124,10 +127,11 @@ pub(super) fn is_values_key(name: &str) -> bool {
     name == "global" || values_keys().any(|key| key == name)
 }
 
-/// Reads the bytes of a file as text. Java takes a config file in any encoding, and many have their comments in GBK.
+/// Decodes a file as UTF-8. A RocketMQ config file is decoded lossily: Java accepts any encoding, and GBK comments are
+/// common.
 ///
 /// # Diagnostics
-/// `NOT_UTF8` for any other file.
+/// `NOT_UTF8` for any other file that is not valid UTF-8.
 pub fn text_of(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     match String::from_utf8_lossy(&bytes) {
         Cow::Owned(text) if !text.contains('\0') && is_config(name, &text) => Ok(text),
@@ -136,81 +140,85 @@ pub fn text_of(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
 }
 
 pub(super) fn is_config(name: &str, text: &str) -> bool {
-    let whole = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-    config_alone(&ConfigText::new(name, whole)).is_some()
+    let content = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
+    config_alone(&ConfigText::new(name, content)).is_some()
 }
 
-/// Returns the part whose config file a whole file is: by its keys, and a short one by having hardly any others.
+/// Returns the role that a standalone config file configures. Without distinctive keys, most of its keys must belong to
+/// that role.
 pub fn config_alone(text: &ConfigText) -> Option<Role> {
-    config_of(text).or_else(|| {
+    config_role(text).or_else(|| {
         let content = text.text.value.trim_start();
         let is_setting =
             |line: &str| line.trim().is_empty() || line.trim_start().starts_with('#') || line.contains('=');
-        // Only proxies have their settings in JSON.
+        // Only proxies have a JSON config.
         let roles: &[Role] = match content.starts_with('{') {
             true => &[Role::Proxy],
             false if content.lines().all(is_setting) => &[Role::Broker, Role::NameServer, Role::Controller],
             false => &[],
         };
-        // Whole streams come here too, and are not read as settings.
+        // The input may be a large manifest file, which must not be parsed as a config.
         let lines = if roles.is_empty() { Vec::new() } else { text.lines() };
-        let has_most = |role: &Role| {
-            let known = lines.iter().filter(|(_, key, _)| !versions_with(file_of(*role), key).is_empty()).count();
+        let has_most_keys = |role: &Role| {
+            let known =
+                lines.iter().filter(|(_, key, _)| !versions_with(config_file_kind(*role), key).is_empty()).count();
             known * 2 > lines.len()
         };
-        roles.iter().copied().find(has_most)
+        roles.iter().copied().find(has_most_keys)
     })
 }
 
-/// Returns the part whose config file a text is, by its keys.
-pub(super) fn config_of(text: &ConfigText) -> Option<Role> {
+/// Returns the role that a config file configures, from its distinctive keys.
+pub(super) fn config_role(text: &ConfigText) -> Option<Role> {
     let content = &text.text.value;
-    // Manifests hold such lines too, further to the right.
+    // Manifests can contain config lines too, indented.
     let lines = || content.split(['\n', '\r']);
     let is_object = lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
-    // Values of charts call things alike, and put them into one another.
+    // Chart values use similar keys, but nest them.
     let is_nested = lines().any(|line| line.trim_end().ends_with(':') && !line.trim_start().starts_with('#'));
     if is_object || is_nested || content.contains("\"apiVersion\"") {
         None
     } else {
-        text.telling_keys().map(|(role, _)| role).or_else(|| misspelt_config(text))
+        text.telling_keys().map(|(role, _)| role).or_else(|| misspelt_config_role(text))
     }
 }
 
 /// Recognises a config file in which most keys are wrong, by its name or by one key that only RocketMQ has.
-fn misspelt_config(text: &ConfigText) -> Option<Role> {
-    const OF_PROXY: [&str; 4] =
+fn misspelt_config_role(text: &ConfigText) -> Option<Role> {
+    const PROXY_KEYS: [&str; 4] =
         ["rocketMQClusterName", "remotingAccessAddr", "remotingListenPort", "useEndpointPortFromRequest"];
-    const OF_BROKER: [&str; 6] =
+    const BROKER_KEYS: [&str; 6] =
         ["brokerName", "brokerClusterName", "brokerIP1", "brokerRole", "flushDiskType", "namesrvAddr"];
     let name = text.key.rsplit(['/', '\\']).next().unwrap_or_default();
-    let has = |known: &[&str]| text.keys().iter().any(|key| known.iter().any(|one| one.eq_ignore_ascii_case(key)));
+    let has = |known: &[&str]| {
+        text.keys().iter().any(|key| known.iter().any(|known_key| known_key.eq_ignore_ascii_case(key)))
+    };
     if text.text.trim_start().starts_with('{') {
-        let is_proxy = text.has_proxy_name() || has(&OF_PROXY) || (name.contains("proxy") && has(&["namesrvAddr"]));
+        let is_proxy = text.has_proxy_name() || has(&PROXY_KEYS) || (name.contains("proxy") && has(&["namesrvAddr"]));
         return is_proxy.then_some(Role::Proxy);
     }
     // Apache Pulsar has a `broker.conf` too, so the name is not enough.
     let is_named = name.starts_with("broker") && [".conf", ".properties"].iter().any(|end| name.ends_with(end));
-    (is_named && has(&OF_BROKER)).then_some(Role::Broker)
+    (is_named && has(&BROKER_KEYS)).then_some(Role::Broker)
 }
 
 /// Returns true for a `ConfigMap` without `kind` that holds a config file of RocketMQ.
 pub(crate) fn is_config_map_without_kind(node: &Node) -> bool {
-    let is_ours = |file: &ConfigText| config_of(file).is_some() || is_accounts_file(&file.text);
+    let is_known = |file: &ConfigText| config_role(file).is_some() || is_accounts_file(&file.text);
     ConfigMap::lacks_kind(node)
-        && ConfigMap::of(Place::default(), documents::Identity::default(), node).entries.iter().any(is_ours)
+        && ConfigMap::of(Place::default(), documents::Identity::default(), node).entries.iter().any(is_known)
 }
 
-/// Returns true for a text that holds accounts of RocketMQ 4 and nothing else.
+/// Returns true for the content of a `plain_acl.yml`.
 pub fn is_accounts_file(text: &str) -> bool {
-    let begins = |word: &str| text.contains(word) && text.lines().any(|line| line.starts_with(word));
+    let begins = |prefix: &str| text.contains(prefix) && text.lines().any(|line| line.starts_with(prefix));
     (begins("accounts:") && text.contains("accessKey")) || begins("globalWhiteRemoteAddresses:")
 }
 
-/// The variable by which the dashboard is told the account that may do everything.
-pub(super) const PASSWORD: &str = "ROCKETMQ_CONFIG_SECRETKEY";
+/// The environment variable with the dashboard's admin secret key.
+pub(super) const SECRET_KEY_VARIABLE: &str = "ROCKETMQ_CONFIG_SECRETKEY";
 
-/// Returns true for a text in which passwords and accounts can stand.
+/// Returns true if `text` may contain credentials.
 pub(super) fn may_hold_passwords(text: &str) -> bool {
-    text.contains(PASSWORD) || text.contains("accessKey:")
+    text.contains(SECRET_KEY_VARIABLE) || text.contains("accessKey:")
 }

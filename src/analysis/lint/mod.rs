@@ -1,19 +1,33 @@
-//! What hurts in manifests and config files that others wrote, where values of `rmq` would not even let it be said.
+//! The lint rules for values, manifests and config files, and the code that runs them.
 //!
-//! A rule says what happens in practice, at the line that has to change. It never guesses: what a manifest does not tell
-//! gives no finding, and one cause is one finding.
+//! A finding states the practical consequence, at the line that must change. Rules do not guess: an unknown fact gives
+//! no finding, and one cause gives one finding.
+//!
+//! - `rules` has one directory for each rule, and `shared` has the code that several rules use.
+//! - `model` and `manifests` run the two kinds of checks, from the lists in `tables`.
+//! - `context`, `server` and `settings` are the input of manifest checks.
+//! - `causes` and `ignore` remove findings.
+//! - `kind` and `relevance` classify input files.
 
 mod causes;
 pub mod checks;
 pub(crate) mod code;
+pub(crate) mod code_sets;
+mod context;
 mod ignore;
 mod kind;
 mod lookup;
+mod manifests;
+mod model;
 mod relevance;
-mod rules;
-mod scene;
+pub(crate) mod rules;
+mod run_order;
+#[cfg(false)]
+mod rustfmt_modules;
 mod server;
 mod settings;
+mod shared;
+mod tables;
 
 use crate::analysis::discovery::{Config, ConfigText, Found};
 use crate::cluster::Role;
@@ -23,8 +37,8 @@ use crate::yaml::Node;
 
 pub use causes::causes;
 pub(crate) use causes::{is_about_address, is_root_cause};
-pub use code::CODES;
-pub(crate) use code::MESSAGE_LOSS;
+pub(crate) use code_sets::MESSAGE_LOSS;
+use context::LintContext;
 pub use ignore::known;
 #[cfg(feature = "cli")]
 pub(crate) use ignore::unknown_code;
@@ -32,49 +46,55 @@ pub(crate) use kind::is_config_map_without_kind;
 pub use kind::{Left, config_alone, is_accounts_file, is_patch, text_of};
 #[cfg(feature = "cli")]
 pub(crate) use lookup::{find_code, nearest_name};
+pub use model::{ModelCheck, ModelRule, check_cluster, check_model};
 pub use relevance::belongs;
 pub(crate) use relevance::has_signature;
 #[cfg(feature = "cli")]
 pub(crate) use relevance::{Relevance, is_ambiguous, relevance};
-pub use rules::accounts::accounts_file;
-pub use rules::objects::{stands_twice, without_version};
-use scene::Scene;
-use settings::Extent;
+pub use rules::acl_file_unreadable::accounts_file;
+pub(crate) use rules::broker_value_type::describe_expected;
+pub use rules::object_twice::stands_twice;
+pub use rules::removed_api::without_version;
+pub(crate) use rules::unknown_broker_key::describe_absence;
+use settings::Completeness;
+pub(crate) use shared::config_keys::redacted_key;
+pub use tables::{CODES, MODEL_RULES};
 
-/// What the rules have found.
+/// The result of the manifest checks.
 #[derive(Clone, Debug)]
 pub struct Judged {
     /// The findings.
     pub findings: Diagnostics,
-    /// How many config files stand in `ConfigMaps` that nobody mounts.
+    /// The number of config files in `ConfigMaps` that no Pod mounts.
     pub unmounted: usize,
-    /// The brokers of whose config files nothing is known, each with the reason.
+    /// The brokers whose config file is unknown, each with the reason.
     pub unseen: Vec<Sentence>,
 }
 
-/// Runs every rule on what was found in documents, and on the config files that lie beside them.
+/// Runs the manifest checks on the discovered objects and on the standalone config files in `files`.
 ///
 /// # Diagnostics
-/// Those of [`CODES`], and of the rules about values where manifests break them in their own way.
-pub fn judge(found: &Found, sources: &Sources, documents: &[Node], files: &[(Role, ConfigText)]) -> Judged {
-    let scene = Scene::of(found, sources, documents, files);
-    let unmounted = scene.unmounted.iter().map(|map| map.files.len()).sum();
-    let unknown = scene.of_role(Role::Broker).filter(|server| server.settings.extent == Extent::Unknown);
+/// Those of [`CODES`], and of the [`MODEL_RULES`] that also have a manifest check.
+pub fn judge(inventory: &Found, sources: &Sources, documents: &[Node], files: &[(Role, ConfigText)]) -> Judged {
+    let context = LintContext::new(inventory, sources, documents, files);
+    let unmounted = context.unmounted.iter().map(|map| map.files.len()).sum();
+    let unknown =
+        context.with_role(Role::Broker).filter(|server| server.settings.completeness == Completeness::Unknown);
     let unseen = unknown.filter_map(|server| match &server.part.config {
-        Config::Unknown(why) => Some(say!("{}: {}", server.workload.identity, why)),
+        Config::Unknown(reason) => Some(say!("{}: {}", server.workload.identity, reason)),
         _ => None,
     });
     let mut findings = Diagnostics::new();
-    rules::run(&scene, &mut |finding| findings.push(finding));
+    manifests::run(&context, &mut |finding| findings.push(finding));
     Judged { findings, unmounted, unseen: unseen.collect() }
 }
 
-/// As [`judge`] without config files, for a caller that keeps only a part of each finding.
+/// Like [`judge`] without standalone config files, but streams the findings so that the caller need not keep them.
 pub(crate) fn for_each_finding(
-    found: &Found,
+    inventory: &Found,
     sources: &Sources,
     documents: &[Node],
     report: &mut dyn FnMut(Diagnostic),
 ) {
-    rules::run(&Scene::of(found, sources, documents, &[]), report);
+    manifests::run(&LintContext::new(inventory, sources, documents, &[]), report);
 }

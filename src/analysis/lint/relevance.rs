@@ -1,12 +1,14 @@
-//! Whether a file that a directory search found is worth checking.
+//! Decides whether to lint a file that was found in a directory.
 
-use super::kind::{Left, is_accounts_file, is_config, is_config_map_without_kind, is_of_others, is_values_key};
+use super::kind::{
+    Left, is_accounts_file, is_config, is_config_map_without_kind, is_third_party_values, is_values_key,
+};
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 use crate::values::Mode;
 use crate::yaml::{Mapping, Node, Value};
 
-/// What a text is to `lint`.
+/// How a file relates to RocketMQ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Relevance {
     /// It mentions RocketMQ, or looks like values of `rmq`.
@@ -43,13 +45,14 @@ pub(crate) fn relevance(name: &str, text: &str) -> Relevance {
         return Relevance::Unrelated;
     }
     let documents = documents::split(Sources::new().add("", ""), text).ok();
-    let read: Option<Vec<Node>> = documents.and_then(|all| all.iter().map(|document| document.skim().ok()).collect());
-    let is_values = |node: &Node| node.as_mapping().is_some_and(|fields| !fields.is_empty() && !is_of_others(fields));
-    match read {
-        Some(read) if read.iter().all(|node| node.value == Value::Null) => Relevance::Empty,
-        Some(read) if read.iter().any(documents::is_manifest) => Relevance::Context,
+    let nodes: Option<Vec<Node>> = documents.and_then(|all| all.iter().map(|document| document.skim().ok()).collect());
+    let is_values =
+        |node: &Node| node.as_mapping().is_some_and(|fields| !fields.is_empty() && !is_third_party_values(fields));
+    match nodes {
+        Some(nodes) if nodes.iter().all(|node| node.value == Value::Null) => Relevance::Empty,
+        Some(nodes) if nodes.iter().any(documents::is_manifest) => Relevance::Context,
         Some(_) if has_settings() && has_config_map_without_kind(text) => Relevance::RocketMq,
-        Some(read) if read.iter().any(is_values) => Relevance::RocketMq,
+        Some(nodes) if nodes.iter().any(is_values) => Relevance::RocketMq,
         None if Left::of(text, None).is_some() => Relevance::Context,
         None if has_values_keys(text) => Relevance::RocketMq,
         None if has_objects => Relevance::Invalid,
@@ -68,13 +71,14 @@ fn has_values_keys(text: &str) -> bool {
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#') && line.contains([':', '：']));
     let top = lines.clone().next().map_or(0, indent);
     let keys = lines.filter(|line| indent(line) == top).filter_map(|line| line.split([':', '：']).next());
-    let keys: Vec<&str> = keys.map(|key| key.trim_matches(|edge: char| !edge.is_alphanumeric())).collect();
+    let keys: Vec<&str> = keys.map(|key| key.trim_matches(|ch: char| !ch.is_alphanumeric())).collect();
     keys.iter().filter(|key| is_values_key(key)).count() * 2 > keys.len()
 }
 
-/// Returns true if values have a field that other charts do not, so that unknown keys in them are mistakes.
+/// Returns true if `fields` has a key that identifies `rmq` values, so that unknown keys are mistakes rather than a
+/// sign of another chart.
 pub(crate) fn has_signature(fields: &Mapping) -> bool {
-    /// Other RocketMQ charts have these too.
+    /// Keys that other RocketMQ charts have too.
     const COMMON: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
     let mode = fields.get("mode").and_then(|entry| Mode::parse(entry.value.as_str()?));
     mode.is_some_and(|mode| mode != Mode::Standalone)

@@ -1,4 +1,4 @@
-//! A config file as its server reads it, and how much of it is known.
+//! The config that a server reads, and how much of it is known.
 
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -12,92 +12,99 @@ use crate::diagnostic::source::{Location, Sources};
 use crate::rocketmq::keys::{self, ConfigFile};
 use crate::rocketmq::{Image, Version};
 
-/// Nobody reads findings about more lines, and RocketMQ has fewer keys.
-const MOST_LINES: usize = 2000;
+/// Later lines are not checked. RocketMQ has fewer keys than this.
+const MAX_LINES: usize = 2000;
 
 pub(super) struct Settings {
     pub(super) role: Role,
     pub(super) version: Option<Version>,
     pub(super) entries: Entries,
-    pub(super) extent: Extent,
-    /// True when the rules about values have looked at its keys.
-    pub(super) is_checked: bool,
+    pub(super) completeness: Completeness,
+    /// True if the model checks cover its keys, so that manifest checks must not report them again.
+    pub(super) is_checked_by_model: bool,
     /// Where a file that should be JSON is invalid, and whether that is because it is truncated.
     pub(super) json_error: Option<(Option<Location>, bool)>,
 }
 
-/// How much the lines tell.
+/// How much of a server's config `entries` contains.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Extent {
-    /// They are all that the server reads.
-    Whole,
-    /// Each Pod has a file of its own, and they are the lines of all these.
+pub(super) enum Completeness {
+    /// The entries are everything that the server reads.
+    Complete,
+    /// Each Pod has its own file, and the entries are the union of those files.
     PerPod,
-    /// A script adds to them when a Pod starts. Where all is known that it can take a key from, that is here.
-    Completed(Option<String>),
-    /// Nothing is known of the file.
+    /// A script modifies the config at startup. If all sources of its keys are known, this is their normalized text.
+    Scripted(Option<String>),
+    /// The config is unknown.
     Unknown,
 }
 
 impl Settings {
-    /// Takes a file as it stands.
-    pub(super) fn of_file(sources: &Sources, role: Role, text: &ConfigText) -> Self {
+    /// Reads a file that no script modifies.
+    pub(super) fn from_file(sources: &Sources, role: Role, text: &ConfigText) -> Self {
         let mut entries = entries_of(sources, text);
-        entries.truncate(MOST_LINES);
+        entries.truncate(MAX_LINES);
         let json_error = json_error(sources, text);
-        Self { role, version: None, entries: Entries(entries), extent: Extent::Whole, is_checked: false, json_error }
+        Self {
+            role,
+            version: None,
+            entries: Entries(entries),
+            completeness: Completeness::Complete,
+            is_checked_by_model: false,
+            json_error,
+        }
     }
 
-    /// Takes what a part reads.
-    pub(super) fn of_part(found: &Found, sources: &Sources, part: &Part, scripts: &Scripts) -> Self {
+    /// Reads the config of a discovered server, including the lines that its scripts write.
+    pub(super) fn from_component(inventory: &Found, sources: &Sources, part: &Part, scripts: &Scripts) -> Self {
         let (version, known) =
-            (part.image().and_then(Image::likely_version), entries(found, sources, part).map(|all| all.0));
+            (part.image().and_then(Image::likely_version), entries(inventory, sources, part).map(|all| all.0));
         let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
-        let mut is_checked =
+        let mut is_checked_by_model =
             part.role == Role::Broker && has_table && part.container.as_ref().is_some_and(Container::is_copy);
-        let (mut entries, extent) = match (&part.config, known) {
-            (Config::Files(files), Ok(entries)) if files.len() > 1 => (entries, Extent::PerPod),
-            (Config::Files(_) | Config::None, Ok(entries)) => (entries, Extent::Whole),
+        let (mut entries, completeness) = match (&part.config, known) {
+            (Config::Files(files), Ok(entries)) if files.len() > 1 => (entries, Completeness::PerPod),
+            (Config::Files(_) | Config::None, Ok(entries)) => (entries, Completeness::Complete),
             (_, known) => {
                 let written = if part.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
-                let role = role_by_variable(part, scripts);
-                is_checked &= written.is_empty();
+                let role = role_from_variables(part, scripts);
+                is_checked_by_model &= written.is_empty();
                 match known {
-                    Err(_) if written.is_empty() => (Vec::new(), Extent::Unknown),
+                    Err(_) if written.is_empty() => (Vec::new(), Completeness::Unknown),
                     known => (
-                        [completed(known.unwrap_or_default(), written, scripts), role].concat(),
-                        Extent::Completed(origins(found, part, scripts)),
+                        [apply_scripts(known.unwrap_or_default(), written, scripts), role].concat(),
+                        Completeness::Scripted(key_sources(inventory, part, scripts)),
                     ),
                 }
             }
         };
-        entries.truncate(MOST_LINES);
+        entries.truncate(MAX_LINES);
         entries.shrink_to_fit();
-        let json_error = part.files().first().and_then(|id| json_error(sources, found.file(*id)?));
-        Self { role: part.role, version, entries: Entries(entries), extent, is_checked, json_error }
+        let json_error = part.files().first().and_then(|id| json_error(sources, inventory.file(*id)?));
+        Self { role: part.role, version, entries: Entries(entries), completeness, is_checked_by_model, json_error }
     }
 
-    /// Returns true when it is sure that a key has no value.
+    /// Returns true if `key` is certainly unset or empty.
     pub(super) fn lacks(&self, key: &str) -> bool {
-        match &self.extent {
+        match &self.completeness {
             _ if self.json_error.is_some() => false,
-            Extent::Whole | Extent::PerPod => self.says(key).is_none_or(str::is_empty),
-            Extent::Completed(origins) => origins.as_ref().is_some_and(|text| !text.contains(&letters(key))),
-            Extent::Unknown => false,
+            Completeness::Complete | Completeness::PerPod => self.says(key).is_none_or(str::is_empty),
+            Completeness::Scripted(sources) => sources.as_ref().is_some_and(|text| !text.contains(&normalize(key))),
+            Completeness::Unknown => false,
         }
     }
 
-    /// Returns the value of a key, or its default where it surely has none.
-    pub(super) fn says_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
+    /// Returns the value of `key`, or `default` if it is certainly unset. Returns `None` if that is unknown.
+    pub(super) fn value_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
         if self.lacks(key) { Some(default) } else { self.says(key) }
     }
 
-    pub(super) fn is_whole(&self) -> bool {
-        self.extent == Extent::Whole
+    pub(super) fn is_complete(&self) -> bool {
+        self.completeness == Completeness::Complete
     }
 
-    pub(super) fn file(&self) -> ConfigFile {
-        file_of(self.role)
+    pub(super) fn file_kind(&self) -> ConfigFile {
+        config_file_kind(self.role)
     }
 }
 
@@ -114,7 +121,7 @@ fn json_error(sources: &Sources, text: &ConfigText) -> Option<(Option<Location>,
     Some((Locator::new(sources, text).line(error.line), error.is_truncated))
 }
 
-pub(super) fn file_of(role: Role) -> ConfigFile {
+pub(super) fn config_file_kind(role: Role) -> ConfigFile {
     match role {
         Role::Proxy => ConfigFile::Proxy,
         Role::Controller => ConfigFile::Controller,
@@ -123,13 +130,13 @@ pub(super) fn file_of(role: Role) -> ConfigFile {
     }
 }
 
-/// Returns true for a value in which something is yet to be filled in.
-pub(super) fn is_open(text: &str) -> bool {
+/// Returns true if `text` contains a variable or a template placeholder.
+pub(super) fn is_unexpanded(text: &str) -> bool {
     text.contains(['$', '{', '<', '%', '@', '`'])
 }
 
-/// Returns the lines of a file that scripts leave alone, and those that they write in only one way.
-fn completed(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
+/// Returns the lines that no script modifies, and those that the scripts write exactly once with a literal value.
+fn apply_scripts(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
     let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
         let value = entry.value.trim();
@@ -140,42 +147,46 @@ fn completed(mut lines: Vec<ConfigEntry>, written: Vec<ConfigEntry>, scripts: &S
     for entry in &written {
         *counts.entry(entry.key.value.clone()).or_default() += 1;
     }
-    let is_sure =
-        |entry: &ConfigEntry| counts.get(&entry.key.value) == Some(&1) && !is_open(&entry.value) && !is_edited(entry);
-    lines.extend(written.into_iter().filter(is_sure));
+    let is_certain = |entry: &ConfigEntry| {
+        counts.get(&entry.key.value) == Some(&1) && !is_unexpanded(&entry.value) && !is_edited(entry)
+    };
+    lines.extend(written.into_iter().filter(is_certain));
     lines
 }
 
-/// Returns the role that a script takes from a variable, as a line.
-fn role_by_variable(part: &Part, scripts: &Scripts) -> Vec<ConfigEntry> {
+/// Returns a `brokerRole` entry for each variable from which a script reads the role.
+fn role_from_variables(part: &Part, scripts: &Scripts) -> Vec<ConfigEntry> {
     let variables = part.container.iter().flat_map(|container| &container.environment.variables);
-    let read = variables.filter(|one| letters(&one.name).ends_with("brokerrole") && scripts.mention(&[&one.name]));
+    let read = variables
+        .filter(|variable| normalize(&variable.name).ends_with("brokerrole") && scripts.mention(&[&variable.name]));
     let values = read.filter_map(|variable| variable.value.clone());
     values.map(|value| ConfigEntry { key: value.with("brokerRole".to_owned()), value }).collect()
 }
 
-/// Returns the letters of all texts from which the file of a part can get a key; nothing where some are not in the stream.
-fn origins(found: &Found, part: &Part, scripts: &Scripts) -> Option<String> {
-    const SHIPPED: &str = "brokerClusterName brokerName brokerId brokerRole";
-    let (container, workload) = (part.container.as_ref()?, found.workload(part)?);
-    let is_kept =
-        |mount: &Mount| mount.path.contains("conf") && workload.volume(mount).is_some_and(|it| it.source.lasts());
+/// Returns the normalized text of everything that a script can take keys from, or `None` if some of it is not in the
+/// input.
+fn key_sources(inventory: &Found, part: &Part, scripts: &Scripts) -> Option<String> {
+    const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
+    let (container, workload) = (part.container.as_ref()?, inventory.workload(part)?);
+    let is_persistent = |mount: &Mount| {
+        mount.path.contains("conf") && workload.volume(mount).is_some_and(|volume| volume.source.lasts())
+    };
     let is_started = part.program().is_some() || scripts.started.is_some();
-    if !is_started || container.environment.has_more || container.mounts.iter().any(is_kept) {
+    if !is_started || container.environment.has_more || container.mounts.iter().any(is_persistent) {
         return None;
     }
     let maps = workload.volumes.iter().flat_map(Volume::config_maps);
-    let maps: Vec<_> = maps.map(|source| found.config_map(workload, &source.name)).collect::<Option<_>>()?;
-    found.files_in(part)?;
+    let maps: Vec<_> = maps.map(|source| inventory.config_map(workload, &source.name)).collect::<Option<_>>()?;
+    inventory.files_in(part)?;
     let files = maps.iter().flat_map(|map| &map.entries).flat_map(|file| file.text.lines());
     let names = container.environment.variables.iter().map(|variable| variable.name.as_str());
-    let shipped = part.templates().is_empty().then_some(SHIPPED);
+    let image_keys = part.templates().is_empty().then_some(IMAGE_CONFIG_KEYS);
     let all =
-        files.filter(|line| !line.trim_start().starts_with('#')).chain(scripts.lines()).chain(names).chain(shipped);
-    Some(all.map(|line| letters(line) + "\n").collect())
+        files.filter(|line| !line.trim_start().starts_with('#')).chain(scripts.lines()).chain(names).chain(image_keys);
+    Some(all.map(|line| normalize(line) + "\n").collect())
 }
 
-/// `BROKER_IP1` can become `brokerIP1`.
-fn letters(text: &str) -> String {
+/// Removes case and underscores, because a script can turn `BROKER_IP1` into `brokerIP1`.
+fn normalize(text: &str) -> String {
     text.replace('_', "").to_ascii_lowercase()
 }

@@ -1,4 +1,4 @@
-//! The files of charts/rocketmq that follow from the field table and from the smoke test.
+//! The files of `charts/rocketmq` that are generated from the field table and the smoke test.
 
 use std::fs;
 use std::path::Path;
@@ -10,12 +10,12 @@ use rmq::values::{self, Exposure, Mode, Starter, Storage};
 use rmq::yaml::{self, Duplicates};
 use serde_json::{Map, Value, json};
 
-use super::Pages;
+use super::GeneratedFiles;
 
-const FOLDER: &str = "charts/rocketmq";
+const CHART: &str = "charts/rocketmq";
 
-/// What the template of the smoke test reads of the values.
-const READ: &[&str] = &[
+/// JSON pointers to the values that the smoke test template reads.
+const SMOKE_TEST_VALUES: &[&str] = &[
     "/version",
     "/clusterName",
     "/image",
@@ -32,8 +32,7 @@ const READ: &[&str] = &[
     "/dns",
 ];
 
-/// Returns the files by their path in the project.
-pub fn pages(root: &Path) -> Result<Pages> {
+pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     let script = |name: &str| {
         let path = root.join("templates").join(name);
         fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))
@@ -45,10 +44,10 @@ pub fn pages(root: &Path) -> Result<Pages> {
         ("files/smoke-test.sh", script("smoke-test.sh")?),
         ("files/credentials.sh", script("credentials.sh")?),
     ];
-    Ok(files.into_iter().map(|(name, text)| (format!("{FOLDER}/{name}"), text)).collect())
+    Ok(files.into_iter().map(|(name, text)| (format!("{CHART}/{name}"), text)).collect())
 }
 
-/// Returns the starter file with all that follows the version as a comment: a key that stands here counts as set.
+/// Returns the starter file with everything after `version` commented out, because any key in it would count as set.
 fn values_file() -> String {
     let starter = values::starter(&Starter {
         language: Language::English,
@@ -62,25 +61,26 @@ fn values_file() -> String {
         external: Exposure::Inside,
         schema: None,
     });
-    // The call of `rmq render` at the beginning is not for a chart.
+    // The first two lines show an `rmq render` command, which does not apply to a chart.
     let lines: Vec<&str> = starter.lines().skip(2).collect();
     let pinned = lines.iter().position(|line| line.starts_with("version:")).map_or(0, |line| line + 1);
     let (head, rest) = lines.split_at(pinned);
     let commented = rest.iter().map(|line| if line.is_empty() { String::new() } else { format!("# {line}") });
-    // The version decides the mode, so that values which pin an old one go on meaning what they did.
+    // The default mode depends on the version, so `mode` stays unset: values that pin an old version keep their
+    // meaning.
     let kept = head.iter().map(|line| if line.starts_with("mode:") { format!("# {line}") } else { (*line).to_owned() });
     let lines: Vec<String> = kept.chain(commented).collect();
-    format!("{HEAD}{}\n", lines.join("\n"))
+    format!("{VALUES_HEADER}{}\n", lines.join("\n"))
 }
 
-const HEAD: &str = "\
+const VALUES_HEADER: &str = "\
 # Everything that stands in docs/values.md may stand here. Behind the version, the most common keys with their defaults
 # are comments: take `# ` away from the lines of a block to set it. The chart has one key of its own:
 # fullnameOverride: orders   # the name of the cluster; default: the name of the release
 #
 ";
 
-/// Returns the schema of the values with what Helm and the chart put beside them.
+/// Returns the values schema with the additional keys of Helm and of the chart.
 fn schema() -> Result<String> {
     let mut schema: Value =
         serde_json::from_str(&values::schema(Language::English)).context("the schema is no JSON")?;
@@ -117,10 +117,10 @@ fn defaults() -> Result<String> {
     let node = yaml::parse(source, &text, span, Duplicates::Refuse).ok().context("the defaults cannot be read")?;
     let all = serde_json::to_value(&node)?;
     let mut chosen = json!({});
-    for pointer in READ {
+    for pointer in SMOKE_TEST_VALUES {
         let value = all.pointer(pointer).with_context(|| format!("there is no value {pointer}"))?;
         let keys = pointer.split('/').skip(1);
-        *keys.fold(&mut chosen, |place, key| &mut place[key]) = value.clone();
+        *keys.fold(&mut chosen, |node, key| &mut node[key]) = value.clone();
     }
     pretty(&chosen)
 }

@@ -25,8 +25,8 @@ pub fn reference(language: Language) -> String {
     common_sections(ROOT, "", &mut sections);
     let last = sections.pop().unwrap_or_default();
     let (others, comma) = (sections.join(language.pick(", ", "、")), language.pick(" and ", " 和 "));
-    let (before, behind) = (language.pick("These stand under ", "以下字段可用于 "), language.pick(".", "。"));
-    page.line(&format!("{before}{others}{comma}{last}{behind}"));
+    let (before, after) = (language.pick("These stand under ", "以下字段可用于 "), language.pick(".", "。"));
+    page.line(&format!("{before}{others}{comma}{last}{after}"));
     page.table(&[COMMON], "");
     page.out.pop();
     for path in [&["broker", "resources"], &["broker", "probes"], &["broker", "jvm"]] {
@@ -49,18 +49,18 @@ const INTRO_ZH: &str = "\
 每个组件还可以使用[公共字段](#公共字段)。
 ";
 
-/// Sections of many components, which are explained once, and what is left of them at each component.
+/// Sections that several components have. They are documented once, and each component lists only its defaults.
 const SHARED: [&str; 3] = ["jvm", "resources", "probes"];
 
-/// Collects the paths under which the common fields stand.
-fn common_sections(fields: Fields, path: &str, found: &mut Vec<String>) {
+/// Collects the paths of the sections that have the common fields.
+fn common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) {
     for field in fields.iter().filter(|slice| !is_common(slice)).copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
-        if let Kind::Section(below) = field.kind {
-            if below.iter().any(|slice| is_common(slice)) {
-                found.push(format!("`{path}`"));
+        if let Kind::Section(children) = field.kind {
+            if children.iter().any(|slice| is_common(slice)) {
+                paths.push(format!("`{path}`"));
             }
-            common_sections(below, &path, found);
+            common_sections(children, &path, paths);
         }
     }
 }
@@ -68,7 +68,7 @@ fn common_sections(fields: Fields, path: &str, found: &mut Vec<String>) {
 struct Page {
     language: Language,
     out: String,
-    /// Sections of the top level that still need a heading of their own.
+    /// Top-level sections that are still to be written, each under its own heading.
     sections: Vec<(&'static Field, String)>,
 }
 
@@ -113,7 +113,7 @@ impl Page {
 
     fn field(&mut self, field: &'static Field, path: &str) {
         if SHARED.contains(&field.name) {
-            return self.own_defaults(field, path);
+            return self.component_defaults(field, path);
         }
         self.row(field, path);
         let Some(fields) = field.kind.below() else { return };
@@ -121,22 +121,24 @@ impl Page {
     }
 
     fn row(&mut self, field: &Field, path: &str) {
-        let default = shown_default(field).unwrap_or_default();
+        let default = formatted_default(field).unwrap_or_default();
         let doc = self.language.doc(field);
-        let words = other_words(field, doc, self.language);
+        let words = choices_sentence(field, doc, self.language);
         let _ = writeln!(self.out, "| `{path}` | {default} | {}{words} |", linked(doc));
     }
 
-    /// Writes what a component has by itself in a section that is explained elsewhere.
-    fn own_defaults(&mut self, section: &Field, path: &str) {
+    /// Writes a component's defaults for one of the [`SHARED`] sections.
+    fn component_defaults(&mut self, section: &Field, path: &str) {
         for field in section.kind.below().into_iter().flatten().copied().flatten() {
-            let Some(default) = shown_default(field).filter(|default| default.len() > "`{}`".len()) else { continue };
+            let Some(default) = formatted_default(field).filter(|default| default.len() > "`{}`".len()) else {
+                continue;
+            };
             let doc = if field.name == "direct" { self.language.doc(field) } else { "" };
             let _ = writeln!(self.out, "| `{path}.{}` | {default} | {doc} |", field.name);
         }
     }
 
-    /// Writes the fields of a section that many components have.
+    /// Documents one of the [`SHARED`] sections.
     fn shared(&mut self, section: &Field) {
         let doc = self.language.doc(section);
         if section.name == "probes" {
@@ -150,23 +152,23 @@ impl Page {
     }
 }
 
-/// Returns a description with links to the pages that it names.
+/// Turns each `docs/….md` path in a description into a link.
 fn linked(doc: &str) -> String {
     let link = |word: &str| {
         let (before, path) = word.split_once("docs/")?;
-        let (path, behind) = path.trim_start_matches("zh/").split_once(".md")?;
-        Some(format!("{before}[{path}.md]({path}.md){behind}"))
+        let (path, after) = path.trim_start_matches("zh/").split_once(".md")?;
+        Some(format!("{before}[{path}.md]({path}.md){after}"))
     };
     doc.split(' ').map(|word| link(word).unwrap_or_else(|| word.to_owned())).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the default of a field as the values have it.
-fn shown_default(field: &Field) -> Option<String> {
+/// Returns the default of a field as inline YAML.
+fn formatted_default(field: &Field) -> Option<String> {
     default(&field.kind).map(|value| format!("`{}`", write::flow(&Node::generated(value))))
 }
 
-/// Returns the words that a field takes, if its description does not name them all.
-fn other_words(field: &Field, doc: &str, language: Language) -> String {
+/// Returns a sentence that lists the choices of a field, unless its description already names all of them.
+fn choices_sentence(field: &Field, doc: &str, language: Language) -> String {
     let Kind::Choice { words, .. } = &field.kind else { return String::new() };
     let words: Vec<String> = words.iter().filter(|word| !word.is_empty()).map(|word| format!("`{word}`")).collect();
     if words.iter().all(|word| doc.contains(word.as_str())) {
@@ -176,7 +178,7 @@ fn other_words(field: &Field, doc: &str, language: Language) -> String {
     format!("{start}{}{end}", words.join(comma))
 }
 
-/// The path before the names of the fields below.
+/// Returns the path prefix of a field's children.
 fn inner_path(kind: &Kind, path: &str) -> String {
     match kind {
         Kind::Rows(_) => format!("{path}[]"),

@@ -1,0 +1,38 @@
+//! Named sets of rule codes, for callers that treat several rules alike.
+
+use super::rules;
+use crate::diagnostic::Code;
+
+/// Manifest rules that report a way to lose acknowledged messages.
+pub(crate) const MESSAGE_LOSS: [Code; 3] =
+    [rules::sync_waits_for_nobody::CODE, rules::unclean_master::CODE, rules::store_shared::CODE];
+
+/// Rules whose errors prevent every client from finding a broker.
+#[expect(dead_code, reason = "`output::diagram` has its own list")]
+pub(crate) const NO_CLIENT_CONNECTS: [Code; 2] = [rules::name_server_address::CODE, rules::loopback_address::CODE];
+
+/// Rules about node ports that the API server rejects.
+pub(crate) const REJECTED_NODE_PORTS: [Code; 2] = [rules::node_port_out_of_range::CODE, rules::port_clash::CODE];
+
+/// Rules about the addresses that clients connect to.
+pub(super) const CLIENT_ADDRESSES: [Code; 11] = [
+    rules::name_server_address::CODE,
+    rules::loopback_address::CODE,
+    rules::inside_address::CODE,
+    rules::node_port_differs::CODE,
+    rules::host_network_names::CODE,
+    rules::roles_behind_service::CODE,
+    rules::proxy_address::CODE,
+    rules::nobody_listens::CODE,
+    rules::metrics_address::CODE,
+    rules::no_http::CODE,
+    rules::broker_address::CODE,
+];
+
+/// Rules for which a model check and a manifest check can report the same config line.
+pub(super) const REPORTED_TWICE: [Code; 4] = [
+    rules::unknown_broker_key::CODE,
+    rules::broker_value_type::CODE,
+    rules::ineffective_broker_key::CODE,
+    rules::password_in_config::CODE,
+];

@@ -1,0 +1,114 @@
+//! Runs the checks of manifests and config files.
+
+use super::context::LintContext;
+use super::server::Server;
+use super::settings::{Completeness, Settings};
+use super::shared::harmful_setting::HarmfulSetting;
+use super::shared::{SERVERS, per_pod_configs};
+use super::tables::MANIFEST_CHECKS;
+use crate::analysis::discovery::volume::Mount;
+use crate::analysis::discovery::{Service, ServicePort, Variable, Workload};
+use crate::cluster::{ConfigEntry, Role};
+use crate::diagnostic::Diagnostic;
+use crate::yaml::Node;
+
+/// A check of manifests or config files. The variant selects the items for which it is called.
+#[derive(Clone, Copy)]
+pub(super) enum Check {
+    /// Each server with one of these roles.
+    Server(&'static [Role], for<'a> fn(&LintContext<'a>, &Server<'a>) -> Option<Diagnostic>),
+    /// Each environment variable of the servers with these roles.
+    Variable(&'static [Role], fn(&Server<'_>, &Variable) -> Option<Diagnostic>),
+    /// Each volume mount of the servers with these roles.
+    Mount(&'static [Role], for<'a> fn(&LintContext<'a>, &Server<'a>, &Mount) -> Option<Diagnostic>),
+    /// Each probe of each server, with its field name.
+    Probe(for<'a> fn(&LintContext<'a>, &Server<'a>, &str, &Node) -> Option<Diagnostic>),
+    /// Each config file, whether or not a server reads it.
+    File(fn(&Settings) -> Option<Diagnostic>),
+    /// Each line of each config file. A line that several per-Pod files share is checked once.
+    Line(fn(&Settings, &ConfigEntry) -> Option<Diagnostic>),
+    /// Like `Line`, but declared as data.
+    Setting(&'static HarmfulSetting),
+    /// Each workload, with its manifest.
+    Workload(for<'a> fn(&LintContext<'a>, &'a Workload, &Node) -> Option<Diagnostic>),
+    /// Each Service that selects a server.
+    Service(for<'a> fn(&LintContext<'a>, &'a Service) -> Option<Diagnostic>),
+    /// Each port of those Services.
+    Port(for<'a> fn(&LintContext<'a>, &'a Service, &ServicePort) -> Option<Diagnostic>),
+    /// The whole input, once.
+    Global(fn(&LintContext<'_>, &mut Vec<Diagnostic>)),
+}
+
+const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
+
+/// Runs every check. To limit memory, it reports the findings of each check before the next one runs.
+pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic)) {
+    let mut findings = Vec::new();
+    let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));
+    let settings = || servers(SERVERS).map(|server| &server.settings).chain(context.unattached_files());
+    let per_pod: Vec<Settings> = servers(SERVERS).flat_map(|server| per_pod_configs(context, server)).collect();
+    // Adjacent settings share one pass over the lines. Every other batch is a single check.
+    for batch in MANIFEST_CHECKS.chunk_by(|left, right| matches!((left, right), (Check::Setting(_), Check::Setting(_))))
+    {
+        match batch[0] {
+            Check::Server(roles, check) => findings.extend(servers(roles).filter_map(|server| check(context, server))),
+            Check::Variable(roles, check) => {
+                for server in servers(roles) {
+                    findings.extend(server.environment.variables.iter().filter_map(|variable| check(server, variable)));
+                }
+            }
+            Check::Mount(roles, check) => {
+                for server in servers(roles) {
+                    findings.extend(server.container.mounts.iter().filter_map(|mount| check(context, server, mount)));
+                }
+            }
+            Check::Probe(check) => {
+                for server in &context.servers {
+                    findings.extend(
+                        PROBES.iter().filter_map(|name| check(context, server, name, server.container_spec.get(name)?)),
+                    );
+                }
+            }
+            Check::File(check) => {
+                findings.extend(
+                    settings()
+                        .filter(|file| file.completeness != Completeness::PerPod)
+                        .chain(&per_pod)
+                        .filter_map(check),
+                );
+            }
+            Check::Line(check) => {
+                for file in settings() {
+                    findings.extend(file.entries.iter().filter_map(|entry| check(file, entry)));
+                }
+            }
+            Check::Setting(_) => {
+                for file in settings() {
+                    for entry in file.entries.iter() {
+                        findings.extend(batch.iter().filter_map(|check| match check {
+                            Check::Setting(setting) => setting.check(file, entry),
+                            _ => None,
+                        }));
+                    }
+                }
+            }
+            Check::Workload(check) => {
+                findings.extend(
+                    context
+                        .inventory
+                        .workloads
+                        .iter()
+                        .filter_map(|workload| check(context, workload, context.object(&workload.place)?)),
+                );
+            }
+            Check::Service(check) => findings.extend(context.services().filter_map(|service| check(context, service))),
+            Check::Port(check) => {
+                for service in context.services() {
+                    findings.extend(service.ports.iter().filter_map(|port| check(context, service, port)));
+                }
+            }
+            Check::Global(check) => check(context, &mut findings),
+        }
+        findings.drain(..).for_each(&mut *report);
+    }
+}

@@ -1,0 +1,60 @@
+//! Runs the checks of the cluster model, which is built from values or from manifests.
+
+use super::MODEL_RULES;
+use crate::cluster::Cluster;
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics};
+
+/// A rule that has a model check.
+#[derive(Clone, Copy, Debug)]
+pub struct ModelRule {
+    /// The permanent number and name.
+    pub code: Code,
+    /// The check.
+    pub rule: ModelCheck,
+}
+
+/// A check of a whole cluster. The variant selects its input.
+#[derive(Clone, Copy, Debug)]
+pub enum ModelCheck {
+    /// Checks the model, so it applies to both values and manifests.
+    Model(fn(&Model, &mut Diagnostics)),
+    /// Applies only to values. The text explains why it cannot apply to manifests.
+    Values(fn(&Cluster, &mut Diagnostics), &'static str),
+    /// Checks the model, and has a second function that applies only to values.
+    Both(fn(&Model, &mut Diagnostics), fn(&Cluster, &mut Diagnostics)),
+}
+
+/// Runs every model check on a cluster that was resolved from values.
+///
+/// # Diagnostics
+/// The codes of [`MODEL_RULES`].
+pub fn check_cluster(cluster: &Cluster) -> Diagnostics {
+    let mut diagnostics = Diagnostics::new();
+    let model = Model::from(cluster);
+    for rule in MODEL_RULES {
+        match rule.rule {
+            ModelCheck::Model(check) => check(&model, &mut diagnostics),
+            ModelCheck::Values(check, _) => check(cluster, &mut diagnostics),
+            ModelCheck::Both(check, check_values) => {
+                check(&model, &mut diagnostics);
+                check_values(cluster, &mut diagnostics);
+            }
+        }
+    }
+    diagnostics
+}
+
+/// Runs the model checks that do not need values.
+///
+/// # Diagnostics
+/// The codes of those [`MODEL_RULES`].
+pub fn check_model(model: &Model) -> Diagnostics {
+    let mut diagnostics = Diagnostics::new();
+    for rule in MODEL_RULES {
+        if let ModelCheck::Model(check) | ModelCheck::Both(check, _) = rule.rule {
+            check(model, &mut diagnostics);
+        }
+    }
+    diagnostics
+}

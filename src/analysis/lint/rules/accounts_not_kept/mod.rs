@@ -1,0 +1,35 @@
+//! ACL 2.0 without a metadata provider, which stores the users and their permissions.
+
+use super::{Check, Rule};
+use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, may_be_at_least};
+use crate::diagnostic::{Code, Severity};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 704, name: "accounts-not-kept" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Setting(&NO_AUTHENTICATION_PROVIDER), Check::Setting(&NO_AUTHORIZATION_PROVIDER)],
+    suppresses: &[],
+};
+
+const ACL_2_SINCE: Version = Version::new(5, 3, 0);
+
+const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
+    line: "authenticationEnabled=true",
+    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks("authenticationMetadataProvider"),
+    severity: Severity::Error,
+    code: CODE,
+    message: "the broker ends when it starts, or lets nobody in: `authenticationMetadataProvider` is missing",
+    help: "add `authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider`",
+};
+
+const NO_AUTHORIZATION_PROVIDER: HarmfulSetting = HarmfulSetting {
+    line: "authorizationEnabled=true",
+    applies: |file| may_be_at_least(file, ACL_2_SINCE) && file.lacks("authorizationMetadataProvider"),
+    severity: Severity::Error,
+    code: CODE,
+    message: "nobody may send or read: `authorizationMetadataProvider` is missing",
+    help: "add `authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider`",
+};

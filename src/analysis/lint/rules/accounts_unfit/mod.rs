@@ -1,0 +1,34 @@
+//! ACL on a RocketMQ version whose brokers cannot authenticate to each other.
+//!
+//! Sources:
+//! - RocketMQ 4.9.7, `broker/.../out/BrokerOuterAPI.java`: requests carry no credentials.
+//! - RocketMQ 5.5.0, `broker/.../out/BrokerOuterAPI.java`, `newAclRPCHook`: requests are signed as the internal user.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::diagnostic::{Code, Diagnostics, say};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 408, name: "accounts-unfit" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "a file of accounts does not say who made it")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+/// The first version whose brokers sign their requests to each other.
+const MIN_VERSION: Version = Version::new(5, 3, 0);
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    if cluster.version.value < MIN_VERSION
+        && let Some(acl) = cluster.acl.as_ref()
+    {
+        diagnostics.push(
+            acl.error(CODE, say!("`acl` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version))
+                .note("before, a broker with accounts refuses the other brokers of its group: after a failover topics are missing")
+                .help("set `version: 5.5.0`, or take `acl.enabled` out"),
+        );
+    }
+}

@@ -1,0 +1,104 @@
+//! A `plain_acl.yml` that RocketMQ rejects or misreads.
+//!
+//! This rule parses the file, and passes its entries to `acl-without-effect` and `default-login`.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, Rule, acl_without_effect, default_login};
+use crate::analysis::discovery::{ConfigText, Locator};
+use crate::analysis::lint::kind::is_accounts_file;
+use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
+use crate::cluster::Role;
+use crate::diagnostic::source::{Sources, Span};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::yaml::{self, Duplicates, Node};
+
+pub(crate) const CODE: Code = Code { number: 706, name: "acl-file-unreadable" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Global(check_acl_files)], suppresses: &[] };
+
+/// RocketMQ requires user names and passwords to be longer than this.
+const MAX_REJECTED_LENGTH: usize = 6;
+
+/// RocketMQ reads any other permission as `DENY`.
+const PERMISSIONS: [&str; 5] = ["PUB", "SUB", "PUB|SUB", "SUB|PUB", "DENY"];
+
+fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mounted = context
+        .with_role(Role::Broker)
+        .filter(|server| reads_acl_file(server))
+        .filter_map(|server| mounted_acl_file(context, server));
+    let unmounted = context
+        .unmounted
+        .iter()
+        .flat_map(|config_map| &config_map.map.entries)
+        .filter(|file| is_accounts_file(&file.text));
+    // Many brokers can mount one file.
+    let mut seen = BTreeSet::new();
+    for file in mounted.chain(unmounted).filter(|file| seen.insert(file.text.location)) {
+        findings.extend(accounts_file(context.sources, file).iter().cloned());
+    }
+}
+
+/// Checks a `plain_acl.yml`.
+///
+/// **Invariant:** no finding contains a password.
+pub fn accounts_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
+    let (Some(file_location), text) = (file.text.location, &file.text) else { return Diagnostics::new() };
+    let locator = Locator::new(sources, file);
+    let node = match yaml::parse(file_location.source, text, Span::new(0, text.len()), Duplicates::LastWins) {
+        Ok(node) => node,
+        Err(errors) => return errors.iter().map(|error| syntax_error(&locator, error)).collect(),
+    };
+    let field = |node: &Node, key: &str| node.get(key).and_then(Node::as_word).unwrap_or_default();
+    let locate = |node: &Node| locator.span(node.location?.span);
+    let mut diagnostics = Diagnostics::new();
+    for item in node.items("globalWhiteRemoteAddresses") {
+        if let Some(finding) = item.as_str().and_then(acl_without_effect::check_global_whitelist) {
+            diagnostics.push(finding.at(locate(item)));
+        }
+    }
+    for account in node.items("accounts") {
+        let (name, password) = (field(account, "accessKey"), field(account, "secretKey"));
+
+        let location = locate(account.get("accessKey").unwrap_or(account));
+        let credentials = check_length(&name, &password).or_else(|| default_login::check_acl_user(&name, &password));
+        let whitelist = acl_without_effect::check_user_whitelist(&name, &field(account, "whiteRemoteAddress"));
+        for finding in [credentials, whitelist].into_iter().flatten() {
+            diagnostics.push(finding.at(location));
+        }
+        let grants = ["topicPerms", "groupPerms"].iter().flat_map(|key| account.items(key));
+        let grants = grants.filter_map(|item| Some((item, item.as_str()?)));
+        let parsed = grants.filter_map(|(item, grant)| Some((item, grant, grant.split_once('=')?.1.trim())));
+        for (item, grant, permission) in parsed.filter(|(.., permission)| !PERMISSIONS.contains(permission)) {
+            let message = say!("`{}` forbids it: RocketMQ does not know the right `{}`", grant, permission);
+            let finding = Diagnostic::warning(CODE, message).at(locate(item));
+            diagnostics.push(finding.help("write `PUB`, `SUB`, `PUB|SUB` or `DENY`"));
+        }
+    }
+    diagnostics
+}
+
+fn check_length(name: &str, password: &str) -> Option<Diagnostic> {
+    (name.len() <= MAX_REJECTED_LENGTH || password.len() <= MAX_REJECTED_LENGTH).then(|| {
+        let message = say!(
+            "the broker ends when it starts: name and password of `{}` must both have more than {} letters",
+            name,
+            MAX_REJECTED_LENGTH
+        );
+        Diagnostic::error(CODE, message).help("give the account a longer one")
+    })
+}
+
+/// Reports a YAML error at its line, without showing the line: it can hold a password.
+fn syntax_error(locator: &Locator, error: &Diagnostic) -> Diagnostic {
+    let message = match error.said.first().filter(|cause| cause.gaps().is_empty() && !cause.contains(['`', '\'', '"']))
+    {
+        Some(cause) => say!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),
+        None => "the broker exits at startup because its ACL file is not valid YAML".into(),
+    };
+    let help = error.help.clone().unwrap_or_else(|| "check the indentation and the quotes in it".to_owned());
+    let location = error.location.map_or_else(|| locator.line(1), |at| locator.span(at.span));
+    Diagnostic::error(CODE, message).at(location).help(help).secret()
+}

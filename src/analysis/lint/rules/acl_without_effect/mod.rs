@@ -1,0 +1,61 @@
+//! An ACL configuration that does not restrict access.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::acl::mounted_acl_file;
+use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
+use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 703, name: "acl-without-effect" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(BROKERS, check_acl_disabled), Check::Setting(&ACL_ENABLE_REMOVED)],
+    suppresses: &[],
+};
+
+/// The whitelist patterns that match every address.
+const ANY_ADDRESS: [&str; 3] = ["*", "*.*.*.*", "*:*:*:*:*:*:*:*"];
+
+const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
+    line: "aclEnable=true",
+    applies: |file| file.version.is_some_and(|version| !version.reads_acl_file()),
+    severity: Severity::Error,
+    code: CODE,
+    message: "this broker takes messages from everybody: from 5.3.3 on RocketMQ does nothing with `aclEnable`",
+    help: "use the accounts of 5.3: `authenticationEnabled`, `authorizationEnabled` and their providers",
+};
+
+/// Detects a mounted ACL file without `aclEnable`. An explicit `aclEnable=false` is deliberate, and is not reported.
+fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let is_unset = server.settings.lacks("aclEnable") && server.settings.lacks("authenticationEnabled");
+    let mount = server.container.mounts.iter().find(|mount| is_unset && mount.path.contains("plain_acl"))?;
+    let message = say!(
+        "this broker takes messages from everybody: without `aclEnable`, nobody reads `{}`",
+        mounted_acl_file(context, server)?.key
+    );
+    let help = if server.version().is_none_or(Version::reads_acl_file) {
+        "add `aclEnable=true` to its config file"
+    } else {
+        "use the accounts of 5.3: `authenticationEnabled`, `authorizationEnabled` and their providers"
+    };
+    Some(Diagnostic::warning(CODE, message).at(mount.location).help(help))
+}
+
+/// Checks an entry of `globalWhiteRemoteAddresses`. Called by `acl-file-unreadable`, which parses the file.
+pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
+    ANY_ADDRESS.contains(&address).then(|| {
+        let message = say!("everybody may send and read, without an account: `{}` is every address", address);
+        Diagnostic::error(CODE, message).help("take it out, and name single addresses where clients have no account")
+    })
+}
+
+/// Checks the `whiteRemoteAddress` of one user, for the same caller.
+pub(super) fn check_user_whitelist(user: &str, address: &str) -> Option<Diagnostic> {
+    ANY_ADDRESS.contains(&address).then(|| {
+        let message = say!("nobody needs the password of `{}`: `whiteRemoteAddress` lets every address in", user);
+        Diagnostic::error(CODE, message).help("leave `whiteRemoteAddress` empty")
+    })
+}

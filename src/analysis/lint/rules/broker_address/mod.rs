@@ -1,0 +1,72 @@
+//! A `brokerIP1` that is a placeholder, does not resolve, is shared by several brokers, or is unset on the host
+//! network.
+
+use super::{Check, LintContext, Rule, Server, Settings, inside_address};
+use crate::analysis::lint::settings::{Completeness, is_unexpanded};
+use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::hosts::{is_placeholder, pod_name_problem, service_name_problem};
+use crate::cluster::{ConfigEntry, Role};
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 519, name: "broker-address" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Server(BROKERS, check_dns_name),
+        Check::Server(BROKERS, check_shared_address),
+        Check::Server(BROKERS, check_missing_node_address),
+    ],
+    suppresses: &[],
+};
+
+pub(super) const BROKER_IP_HELP: &str =
+    "write the address at which clients reach this broker, without a port; without `brokerIP1` it is that of its Pod";
+pub(super) const NODE_ADDRESS_HELP: &str = "set `brokerIP1` to the address of the node";
+
+/// Called by `loopback-address` for a `brokerIP1` line that it does not report itself.
+pub(super) fn check_placeholder(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let message = "clients cannot connect to the broker: `brokerIP1` is not a host name or an IP address";
+    (file.is_complete() && is_placeholder(entry.value.trim()))
+        .then(|| entry.value.error(CODE, message).help(BROKER_IP_HELP))
+}
+
+/// Checks only names with `.svc`: clients may have a short name in their hosts files.
+fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let entry = server.settings.get("brokerIP1").filter(|entry| entry.value.contains(".svc"))?;
+    let host = entry.value.trim();
+    let (_, reason, help) =
+        pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
+    Some(entry.value.error(CODE, say!("no client finds the broker: {}", reason)).help(help))
+}
+
+/// Name servers keep only one broker for each address.
+fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let address = |server: &Server<'_>| {
+        let config = &server.settings;
+        let host = config
+            .says("brokerIP1")
+            .filter(|host| !host.is_empty() && !is_unexpanded(host) && config.completeness != Completeness::PerPod)?;
+        Some(format!("{host}:{}", config.value_or("listenPort", "10911")?))
+    };
+    let (advertised, brokers) = (address(server)?, context.in_namespace(server.namespace(), Role::Broker));
+    let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
+    let is_certain = matches!(server.settings.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
+    let is_shared = server.workload.count() > 1 || earlier.any(|other| address(other).as_ref() == Some(&advertised));
+    let message = say!("clients end at the wrong broker: several tell them `{}`", advertised);
+    let help = "give each broker a `brokerIP1` or a `listenPort` of its own";
+    (is_certain && is_shared).then(|| Some(server.settings.get("brokerIP1")?.value.error(CODE, message).help(help)))?
+}
+
+/// The host network and `hostPort` serve external clients, which need the node's address in `brokerIP1`.
+fn check_missing_node_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    if !server.settings.lacks("brokerIP1") {
+        return None;
+    }
+    if let Some(field) = server.pod.host_network() {
+        let message = "clients can be told an address of Docker or of the Pod network: without `brokerIP1`, the broker takes any address of its node";
+        return Some(Diagnostic::warning(CODE, message).at(field.location).help(NODE_ADDRESS_HELP));
+    }
+    inside_address::check_host_port(server)
+}

@@ -1,0 +1,25 @@
+//! A broker in a Deployment without `brokerName`: the name defaults to the Pod name, which changes at each restart.
+
+use super::{LintContext, Rule, Server, Suppression, broker_in_deployment};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::k8s::view::WorkloadKind;
+
+pub(crate) const CODE: Code = Code { number: 334, name: "broker-name-changes" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[], suppresses: &[Suppression::InFile(broker_in_deployment::CODE)] };
+
+/// Called by `broker-in-deployment`, whose finding this one replaces.
+pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let uses_pod_name = server.settings.lacks("brokerName")
+        && server.program().is_some()
+        && !server.has_custom_scripts()
+        && server.is_kind(WorkloadKind::Deployment)
+        && server.pod.get("hostname").is_none()
+        && !server.workload.is_on_host_network;
+    let message =
+        "each start makes a new broker, and clients lose the queues of the old one: it is called like its Pod";
+    let help = "set `brokerName` in a file, and name that with `-c`";
+    (uses_pod_name && matches!(context.inventory.store_of(server.part), Ok((_, Some(volume))) if volume.source.lasts()))
+        .then(|| Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
+}

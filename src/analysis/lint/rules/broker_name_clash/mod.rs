@@ -1,0 +1,135 @@
+//! Two groups with the same `brokerName`, or two Pods with one config file: they overwrite each other's routes.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`, line 143.
+//! - RocketMQ 5.3.3, `namesrv/.../routeinfo/RouteInfoManager.java`, lines 275-292.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{
+    Check, LintContext, ModelCheck, Rule, Server, Suppression, broker_address, broker_in_deployment, shared_node,
+    version_unfit,
+};
+use crate::analysis::discovery::FileId;
+use crate::analysis::lint::settings::{Completeness, is_unexpanded};
+use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::name_servers::name_server_list;
+use crate::cluster::Role;
+use crate::cluster::model::{Group, Model};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::k8s::view::WorkloadKind;
+use crate::yaml::FieldPath;
+
+pub(crate) const CODE: Code = Code { number: 311, name: "broker-name-clash" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[
+        Check::Server(BROKERS, check_daemon_set),
+        Check::Server(BROKERS, check_indirect_configs),
+        Check::Global(check_unmounted_files),
+    ],
+    suppresses: &[
+        Suppression::InFile(shared_node::CODE),
+        Suppression::InFile(broker_in_deployment::CODE),
+        Suppression::InFile(version_unfit::CODE),
+        Suppression::InFile(broker_address::CODE),
+    ],
+};
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    model.groups.iter().filter_map(check_shared_config).for_each(|finding| diagnostics.push(finding));
+    let mut owners: BTreeMap<String, &Group> = BTreeMap::new();
+    for group in &model.groups {
+        let key = |id: &str| format!("{} {} {id}", group.registry, group.name.value);
+        let other = group.members.iter().find_map(|member| owners.get(&key(&member.id)).copied());
+        owners.extend(group.members.iter().map(|member| (key(&member.id), group)));
+        let Some(other) = other else { continue };
+        let (chosen, second) = if group.name.location.is_some() { (group, other) } else { (other, group) };
+        let message = say!("{} and {} have the same name `{}`", other.label, group.label, group.name.value);
+        diagnostics.push(
+            chosen
+                .name
+                .error(CODE, message)
+                .label(second.name.location, "the same name here")
+                .note("name servers keep one address for each broker name and id, so the groups overwrite each other's routes")
+                .help(model.road.sentence(
+                    "give each group a `brokerName` of its own, or take the override out",
+                    "give each group a `brokerName` of its own, or each of its brokers another `brokerId`",
+                )),
+        );
+    }
+}
+
+/// Applies only to manifests: values give each replica its own ID.
+fn check_shared_config(group: &Group) -> Option<Diagnostic> {
+    let pods = group.repeated.as_ref()?;
+    let message =
+        say!("{} makes {} brokers with the same name `{}` and the same id", group.label, **pods, group.name.value);
+    let finding = group
+        .name
+        .error(CODE, message)
+        .label(pods.location, "all of them read this file")
+        .note("name servers keep one address for each broker name and id, so the Pods overwrite each other's routes")
+        .help("give each broker a config file with a `brokerName` of its own; without `brokerName`, each Pod of a StatefulSet has its own name");
+    Some(finding)
+}
+
+/// A `DaemonSet` starts a broker on each node, and all of them read the same file.
+fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let name = server
+        .settings
+        .get("brokerName")
+        .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !is_unexpanded(&name.value))?;
+    let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
+    let message =
+        say!("each node starts a broker `{}`, and they push each other out of the name servers", name.value.trim());
+    let help = "leave `brokerName` out: each broker is then called like its Pod or its node";
+    let location = name.value.location.or_else(|| server.command_location());
+    (server.settings.is_complete() && !server.settings.is_elected() && !is_single_node)
+        .then(|| Diagnostic::error(CODE, message).at(location).help(help))
+}
+
+/// Covers configs that come from the image or from a script. `check_model` covers files that are read unmodified.
+fn check_indirect_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let identity = |server: &Server<'a>| {
+        let (config, uses_image_config) = (&server.settings, server.part.files().contains(&FileId::SHIPPED));
+        let is_scripted = matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.is_elected();
+        if !uses_image_config && !is_scripted {
+            return None;
+        }
+        let id = config.value_or("brokerId", "0")?;
+        let has_name_server_sidecar = context.has_in_pod(server, Role::NameServer);
+        (!has_name_server_sidecar)
+            .then(|| Some((config.says("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list)))?
+    };
+    let key = identity(server)?;
+    let brokers = context.in_namespace(server.namespace(), Role::Broker);
+    let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
+    let count = server.workload.replicas.as_ref().filter(|count| count.value > 1);
+    if count.is_none() && !earlier.any(|other| identity(other).as_ref() == Some(&key)) {
+        return None;
+    }
+    let message =
+        say!("brokers push each other out of the name servers: several are `{}` with the id {}", key.0, key.1);
+    let location = server.settings.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
+    let help = "give each broker a config file with a `brokerName` of its own; without `brokerName`, each Pod of a StatefulSet has its own name";
+    Some(Diagnostic::error(CODE, message).at(location.or_else(|| server.command_location())).help(help))
+}
+
+/// Detects two files in one `ConfigMap` with the same broker name and ID.
+fn check_unmounted_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    for map in &context.unmounted {
+        let mut seen = BTreeSet::new();
+        for file in map.files.iter().filter(|file| file.role == Role::Broker && !file.is_elected()) {
+            let (Some(name), Some(id)) = (file.get("brokerName"), file.says("brokerId")) else { continue };
+            if !seen.insert((file.says("brokerClusterName"), name.value.trim(), id)) {
+                let message =
+                    say!("another of these files makes a broker `{}` with the id {} too", name.value.trim(), id);
+                let help = "give a slave the name of its own master, and each broker of one name another `brokerId`";
+                findings.push(name.value.error(CODE, message).help(help));
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! Brokers of different clusters that register with the same name servers.
+
+use std::collections::BTreeMap;
+
+use super::{Check, LintContext, Rule};
+use crate::analysis::lint::settings::is_unexpanded;
+use crate::analysis::lint::shared::name_servers::name_server_list;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 316, name: "clusters-mixed" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Global(check_cluster_names)], suppresses: &[] };
+
+fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut clusters = BTreeMap::new();
+    for server in context.with_role(Role::Broker).filter(|server| !context.has_in_pod(server, Role::NameServer)) {
+        let (Some(cluster), Some(name_servers)) = (server.settings.get("brokerClusterName"), name_server_list(server))
+        else {
+            continue;
+        };
+        // A short DNS name resolves differently in each namespace.
+        let list_key = format!(
+            "{:?} {}",
+            if name_servers.list.contains(".svc") { None } else { server.namespace() },
+            name_servers.list.trim()
+        );
+        let name = cluster.value.trim();
+        let first = *clusters.entry(list_key).or_insert(name);
+        if first != name && !is_unexpanded(name) && !is_unexpanded(first) {
+            let message = say!(
+                "clients of `{}` and of `{}` get the brokers of both: the two share their name servers",
+                name,
+                first
+            );
+            let location = cluster.value.location.or(name_servers.location);
+            findings.push(
+                Diagnostic::warning(CODE, message).at(location).help("give each cluster name servers of its own"),
+            );
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! A volume that hides the `conf` directory of the image.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::volume::{Mount, VolumeSource};
+use crate::analysis::lint::shared::SERVERS;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 321, name: "config-folder-hidden" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Mount(SERVERS, check_mount)], suppresses: &[] };
+
+/// RocketMQ 4 reads its logging config from `conf`, and a proxy its default config. Both exit if the file is missing.
+fn check_mount(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    let version = server.settings.version?;
+    if mount.sub_path.is_some() {
+        return None;
+    }
+    let directory = mount.path.strip_suffix(&format!("/rocketmq-{version}/conf"))?;
+    let has_option = server.program().is_none_or(|program| program.config_path().is_some());
+    let required_file = match server.role {
+        _ if directory != "/home/rocketmq" && directory != "/opt" => return None,
+        Role::Broker if !version.is_v5() => "logback_broker.xml",
+        Role::NameServer if !version.is_v5() => "logback_namesrv.xml",
+        Role::Proxy if !has_option => "rmq-proxy.json",
+        _ => return None,
+    };
+    let volume = server.volume(mount)?;
+    let maps: Vec<_> = volume
+        .config_maps()
+        .iter()
+        .map(|source| context.inventory.config_map(server.workload, &source.name))
+        .collect::<Option<_>>()?;
+    let is_empty = volume.source == VolumeSource::EmptyDir && !server.has_init_containers();
+    let mut files = maps.iter().flat_map(|map| &map.entries).map(|file| file.key.as_str());
+    if (maps.is_empty() && !is_empty)
+        || files.any(|name| name == required_file)
+        || server.container.mounts.iter().any(|other| other.path.ends_with(required_file))
+    {
+        return None;
+    }
+    let message = say!(
+        "the {} ends when it starts: this volume hides `{}`, which it wants in `conf`",
+        server.role.word(),
+        required_file
+    );
+    let help = "mount only the file: add `subPath`, and its name to `mountPath`";
+    Some(Diagnostic::error(CODE, message).at(mount.location).help(help))
+}

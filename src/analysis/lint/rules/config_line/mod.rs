@@ -1,0 +1,127 @@
+//! A line in a config file that RocketMQ reads differently than it appears.
+
+use super::{
+    Check, Rule, Settings, Suppression, broker_address, broker_name_clash, broker_value_type, member_address,
+    name_server_address,
+};
+use crate::analysis::lint::settings::Completeness;
+use crate::analysis::lint::shared::config_keys::newest_key;
+use crate::cluster::{ConfigEntry, Role};
+use crate::diagnostic::{Code, Diagnostic, Severity, say};
+use crate::rocketmq::keys::{ConfigFile, Table};
+use crate::yaml::slip;
+
+pub(crate) const CODE: Code = Code { number: 325, name: "config-line" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Line(check_trailing_space),
+        Check::Line(check_value_text),
+        Check::Line(check_duplicate_key),
+        Check::File(check_json),
+    ],
+    suppresses: &[
+        Suppression::AtLocation(name_server_address::CODE),
+        Suppression::AtLocation(broker_value_type::CODE),
+        Suppression::AtLocation(broker_name_clash::CODE),
+        Suppression::AtLocation(member_address::CODE),
+        Suppression::AtLocation(broker_address::CODE),
+    ],
+};
+
+/// The prefixes of shell and template placeholders.
+const PLACEHOLDERS: [&str; 2] = ["$", "{{"];
+
+/// Straight quotes, and what word processors and input methods replace them with.
+const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»', '「', '」', '＂', '＇'];
+
+/// Applies only if the version is unknown. Otherwise `broker-value-type` knows whether the space is trimmed.
+fn check_trailing_space(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let is_name = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
+        || entry.key.starts_with("storePath");
+    (settings.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty())
+        .then(|| {
+            let message = say!("before 5.2.0, the blank at the end is a part of the value of `{}`", entry.key.value);
+            entry.value.info(CODE, message).help("take the blanks out")
+        })
+}
+
+/// No finding quotes the value, which can be a password.
+fn check_value_text(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (key, value) = (entry.key.as_str(), entry.value.as_str());
+    if matches!(file.completeness, Completeness::Scripted(_)) || file.role == Role::Proxy || value.starts_with("{\"") {
+        return None;
+    }
+    // A line without a valid key is reported by `unknown-broker-key`.
+    if !key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte)) {
+        return None;
+    }
+    let is_key = |name: &&str| Table::all().any(|table| table.key(ConfigFile::Broker, name).is_some());
+    let mut other_keys = value.split(' ').skip(1).filter_map(|token| Some(token.split_once('=')?.0)).filter(is_key);
+    let has_comment = [" #", "\t#", " //"].iter().any(|marker| value.contains(marker));
+    let is_quoted = value.trim_end().strip_prefix(QUOTES).is_some_and(|rest| rest.ends_with(QUOTES));
+    let is_advertised = key == "brokerIP1";
+    // A value that is invalid for its type is reported by `broker-value-type`.
+    let is_accepted = || {
+        newest_key(file.file_kind(), key)
+            .is_none_or(|key| broker_value_type::check_config_value(&key, &entry.value, file.version).is_none())
+    };
+    let stray_text = if is_advertised { Severity::Error } else { Severity::Warning };
+    let (severity, message, help) = match other_keys.next() {
+        // The YAML block style `>` folds the whole file into one line.
+        Some(_) if file.entries.len() == 1 && other_keys.next().is_some() => (
+            Severity::Error,
+            say!("the whole file is one line, so only `{}` is set, to all the rest of it", key),
+            "write `|` in place of `>` behind the name of the file",
+        ),
+        Some(second) if !has_comment => (
+            Severity::Error,
+            say!("`{}` is ignored: it is part of the value of `{}`", second, key),
+            "give each key a line of its own",
+        ),
+        _ if PLACEHOLDERS.iter().any(|opening| value.contains(opening)) => (
+            Severity::Error,
+            say!("the value of `{}` contains a variable or a command, which RocketMQ does not expand", key),
+            "let a script write the file when the Pod starts, or write the value itself",
+        ),
+        _ if is_advertised && value.contains(['\n', '\r']) => {
+            (Severity::Error, say!("the value of `{}` contains a line break", key), "write only the address")
+        }
+        _ if has_comment => (
+            stray_text,
+            say!("the comment is part of the value of `{}`: RocketMQ has no inline comments", key),
+            "move the comment to a line of its own that starts with `#`",
+        ),
+        // Quotes in the name server list are reported by `name-server-address`.
+        _ if is_quoted && key != "namesrvAddr" && (value.starts_with('"') || is_accepted()) => {
+            (stray_text, say!("the quotes are part of the value of `{}`", key), "remove the quotes")
+        }
+        _ if value.contains(slip::is_invisible) && is_accepted() => (
+            stray_text,
+            say!("the value of `{}` contains an invisible character, such as a no-break space", key),
+            "delete the value and type it again",
+        ),
+        _ => return None,
+    };
+    Some(entry.value.finding(severity, CODE, message).help(help))
+}
+
+/// Applies only to a complete config: per-Pod files may set a key to different values.
+fn check_duplicate_key(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let last = file.get(&entry.key).filter(|last| file.is_complete() && last.value.value != entry.value.value)?;
+    let finding = last.value.warning(CODE, say!("`{}` stands twice, and only this line counts", entry.key.value));
+    Some(finding.help("take one of them out").label(entry.value.location, "this line does nothing"))
+}
+
+/// The parser of the proxy accepts some invalid JSON, such as comments, but no truncated file.
+fn check_json(file: &Settings) -> Option<Diagnostic> {
+    let (location, is_truncated) = file.json_error.filter(|_| file.role == Role::Proxy)?;
+    let finding = if is_truncated {
+        Diagnostic::error(CODE, "the proxy exits at startup: the JSON in its config file is incomplete")
+    } else {
+        Diagnostic::warning(CODE, "the config file of the proxy is not valid JSON, so its keys are not checked")
+    };
+    Some(finding.at(location).help("check the quotes, commas and braces, and remove any comments"))
+}

@@ -1,0 +1,192 @@
+//! A config file that is not where the command expects it, or that no command reads.
+
+use super::{Check, LintContext, Rule, Server, Suppression, default_login, name_server_address};
+use crate::analysis::discovery::volume::{self, Mount, Mounted, VolumeSource, absolute, is_plain};
+use crate::analysis::discovery::{Config, FileId};
+use crate::analysis::lint::shared::acl::{mounted_acl_file, reads_acl_file};
+use crate::analysis::lint::shared::{BROKERS, SERVERS};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::k8s::view::Container;
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 320, name: "config-not-read" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Server(BROKERS, check_acl_file),
+        Check::Server(SERVERS, check_command),
+        Check::Global(check_unmounted),
+        Check::Mount(SERVERS, check_directory_mount),
+    ],
+    suppresses: &[Suppression::AtLocation(name_server_address::CODE)],
+};
+
+/// Detects ACL that is enabled without a file in `conf`, so the broker uses the example users of its image.
+fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    if !reads_acl_file(server) || !server.settings.is_complete() {
+        return None;
+    }
+    let directory = format!("{}/conf", server.home()?);
+    let is_mounted = server.container.mounts.iter().any(|mount| {
+        mount.path == directory || mount.path.strip_prefix(&directory).is_some_and(|file| file.contains("acl"))
+    });
+    if is_mounted || server.environment.mentions(&["acl"]) || context.inventory.files_in(server.part).is_none() {
+        return None;
+    }
+    let finding = if let Some(file) = mounted_acl_file(context, server) {
+        let message = say!(
+            "nobody reads `{}` here, and the accounts of the image count: the broker looks in `{}`",
+            file.key,
+            directory
+        );
+        Diagnostic::error(CODE, message).at(server.command_location())
+    } else {
+        default_login::example_acl_file_finding(server)?
+    };
+    Some(finding.help(say!("mount your accounts as `{}/plain_acl.yml`, with `subPath`", directory)))
+}
+
+/// Detects a server that reads a missing file, or that ignores the file mounted for it.
+fn check_command(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let is_proxy = server.role == Role::Proxy;
+    let option = if is_proxy { "-pc" } else { "-c" };
+    let mounted = server
+        .part
+        .mounted
+        .first()
+        .and_then(|first| mounted_path(context, server, *first))
+        .or_else(|| broker_conf_mount_path(server));
+    // Without `-pc`, a proxy reads the default file in its installation directory.
+    let is_default_path =
+        |path: &String| server.home().is_none_or(|home| *path == format!("{home}/conf/rmq-proxy.json"));
+    let mounted = mounted.filter(|path| !is_proxy || !is_default_path(path));
+    let reads_none =
+        server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
+    let (message, help) = match (&server.part.config, mounted, missing_config_path(context, server)) {
+        (_, mounted, Some(path)) => (
+            say!("the {} ends when it starts: its container has no `{}`", server.role.word(), path),
+            mounted.map_or_else(
+                || "mount the file there".into(),
+                |path| say!("write `{} {}`, or mount the file there", option, path),
+            ),
+        ),
+        (_, Some(path), _) if reads_none => (
+            say!("nobody reads `{}`: the command has no `{}`, so what it sets does nothing", path, option),
+            say!("add `{} {}` to the command", option, path),
+        ),
+        (Config::Files(files), Some(path), _) if files.contains(&FileId::SHIPPED) => (
+            say!("nobody reads `{}`: the broker reads the file of its image, so what it sets does nothing", path),
+            say!("write `-c {}`", path),
+        ),
+        (Config::Unknown(_), Some(path), _) if !server.part.can_read_mounted => (
+            say!("nobody reads `{}`: the command names another file, so what it sets does nothing", path),
+            say!("write `{} {}`", option, path),
+        ),
+        _ => return None,
+    };
+    Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
+}
+
+/// Returns the mount path of a `broker.conf` whose content is not in the input. Only its name identifies it.
+fn broker_conf_mount_path(server: &Server<'_>) -> Option<String> {
+    let is_file = |mount: &&Mount| match server.volume(mount).map(|volume| &volume.source) {
+        Some(VolumeSource::ConfigMaps(_) | VolumeSource::Other) => mount.sub_path.is_some(),
+        source => matches!(source, Some(VolumeSource::HostPath(_))),
+    };
+    let mut mounts = server.container.mounts.iter().filter(is_file);
+    mounts.find(|mount| server.is_broker() && mount.path.ends_with("/broker.conf")).map(|mount| mount.path.clone())
+}
+
+/// Returns the config path in the server's command, if that file cannot exist.
+fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<String> {
+    let program = server.program()?;
+    let path =
+        absolute(program.config_path()?, server.container.folder(program).as_deref()).filter(|path| is_plain(path))?;
+    let is_missing = match volume::file_at(&server.workload.volumes, &server.container.mounts, &path) {
+        // A script may have created the file.
+        Mounted::Image => {
+            let home = server.home()?;
+            let may_be_in_image = path.starts_with(&format!("{home}/")) && !path.starts_with(&format!("{home}/bin/"));
+            !server.part.can_read_mounted && !may_be_in_image
+        }
+        Mounted::ConfigMaps(maps, file) => {
+            !maps.is_empty()
+                && maps.iter().all(|source| {
+                    let map = context.inventory.config_map(server.workload, &source.name);
+                    map.is_some_and(|map| {
+                        !source.key(&file).is_some_and(|key| map.entries.iter().any(|text| text.key == key))
+                    })
+                })
+        }
+        // Nothing writes to the volume before the server starts.
+        Mounted::Volume(volume) => {
+            volume.source == VolumeSource::EmptyDir
+                && !server.has_init_containers()
+                && server.shell_script().is_none()
+                && server.home().is_some()
+        }
+    };
+    is_missing.then_some(path)
+}
+
+/// Returns the path of a `ConfigMap` entry inside the container.
+fn mounted_path(context: &LintContext<'_>, server: &Server<'_>, file: FileId) -> Option<String> {
+    let (map, text) = (context.inventory.config_maps.get(file.map)?, context.inventory.file(file)?);
+    server.container.mounts.iter().find_map(|mount| {
+        let source = server.volume(mount)?.config_maps().iter().find(|source| source.name == map.identity.name)?;
+        let item = source.items.iter().find(|(key, _)| *key == text.key).map_or(text.key.as_str(), |(_, file)| file);
+        match &mount.sub_path {
+            Some(sub_path) => (sub_path == item).then(|| mount.path.clone()),
+            None => Some(format!("{}/{item}", mount.path)),
+        }
+    })
+}
+
+/// Detects a broker config that no container mounts, while a broker runs without one.
+fn check_unmounted(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let lacks_config = |server: &&Server<'_>| {
+        let reads_custom_config = server.part.config != Config::None && !server.part.files().contains(&FileId::SHIPPED);
+        !reads_custom_config && server.part.mounted.is_empty() && server.program().is_some()
+    };
+    let declared = context.with_role(Role::Broker).filter(lacks_config).flat_map(|server| {
+        let is_unused = |volume: &&volume::Volume| {
+            let mut mounts = server.pod.all_containers().flat_map(Container::volume_mounts);
+            !mounts.any(|mount| mount.get("name").and_then(Node::as_str) == Some(&volume.name))
+        };
+        let maps = server.workload.volumes.iter().filter(is_unused).flat_map(volume::Volume::config_maps);
+        maps.filter_map(|source| context.inventory.config_map(server.workload, &source.name))
+    });
+    let unreferenced = context.unmounted.iter().map(|unmounted| &unmounted.map).filter(|map| {
+        let brokers = context.in_namespace(map.identity.namespace.as_deref(), Role::Broker);
+        !brokers.is_empty() && brokers.iter().all(lacks_config)
+    });
+    for map in declared.chain(unreferenced) {
+        let Some(file) = map.entries.iter().find(|file| matches!(file.telling_keys(), Some((Role::Broker, _)))) else {
+            continue;
+        };
+        let message = say!("nobody reads `{}`: no broker mounts it, so what it sets does nothing", file.key);
+        findings.push(
+            file.text.error(CODE, message).help("mount it in the container of the broker, and name it with `-c`"),
+        );
+    }
+}
+
+/// A PVC or `emptyDir` that is mounted at the path of a file appears as an empty directory.
+fn check_directory_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    const EXTENSIONS: [&str; 6] = [".conf", ".properties", ".json", ".yml", ".yaml", ".xml"];
+    let is_file = EXTENSIONS.iter().any(|extension| mount.path.ends_with(extension)) && mount.sub_path.is_none();
+    if !is_file {
+        return None;
+    }
+    let (message, help) = match &server.volume(mount)?.source {
+        VolumeSource::Claim(_) | VolumeSource::EmptyDir => (
+            say!("`{}` is an empty folder here, and no file that RocketMQ can read", mount.path),
+            "put the file into a ConfigMap, and mount that with `subPath`",
+        ),
+        _ => return None,
+    };
+    Some(Diagnostic::error(CODE, message).at(mount.location).help(help))
+}

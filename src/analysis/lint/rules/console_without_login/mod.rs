@@ -1,0 +1,45 @@
+//! An exposed RocketMQ Dashboard that requires no login.
+//!
+//! Sources:
+//! - apache/rocketmq-dashboard 2.1.0: login by `loginRequired`, with `users.properties` in its data path or with
+//!   `authMode: acl`.
+
+use super::{Check, LintContext, ModelCheck, Rule, Server};
+use crate::analysis::lint::shared::dashboards::{DASHBOARDS, is_exposed};
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostic, Diagnostics};
+
+pub(crate) const CODE: Code = Code { number: 701, name: "console-without-login" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Server(DASHBOARDS, check_host_ports)],
+    suppresses: &[],
+};
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for console in model.consoles.iter().filter(|console| *console.is_outside && !console.is_guarded) {
+        diagnostics.push(
+            console
+                .is_outside
+                .error(CODE, "everyone who reaches the console from outside can use it without a login")
+                .note("the console can delete topics, reset the offsets of consumers and send messages")
+                .help(model.road.sentence(
+                    "set `console.auth.existingSecret` to a Secret with a key `users.properties`, or `console.auth.open: true` if the network is trusted",
+                    "make the dashboard ask for a login, or let nobody outside reach its Service",
+                )),
+        );
+    }
+}
+
+/// Covers `hostPort` and the host network. `check_model` covers Services and Ingresses.
+fn check_host_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let port = server.host_port().or_else(|| server.pod.host_network())?;
+    let requires_login = server.container.asks_for_login || context.inventory.can_ask_for_login(server.part);
+    (!requires_login && !is_exposed(context, server)).then(|| {
+        Diagnostic::error(CODE, "everyone who reaches the console from outside can use it without a login")
+            .at(port.location)
+            .help("make the dashboard ask for a login, or take it off the ports of its node")
+    })
+}

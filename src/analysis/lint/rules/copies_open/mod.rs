@@ -1,0 +1,46 @@
+//! An exposed replication or controller port. ACL does not protect either.
+
+use super::{Check, LintContext, Rule};
+use crate::analysis::discovery::{Service, ServicePort};
+use crate::analysis::lint::settings::Completeness;
+use crate::cluster::{Listener, Role};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rocketmq::ports;
+
+pub(crate) const CODE: Code = Code { number: 705, name: "copies-open" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Port(check_exposed_port)], suppresses: &[] };
+
+fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
+    service.door()?;
+    let message = context.backends(service).find_map(|server| {
+        let target = server.target_port(port)?;
+        let is_replication_port =
+            match context.inventory.listens(server.part, service.ordinal(server.workload).unwrap_or(0)) {
+                Some(listeners) => listeners.iter().any(|(listener, port)| {
+                    *port == target && matches!(listener, Listener::Replication | Listener::Raft)
+                }),
+                None => {
+                    [ports::REPLICATION, ports::DLEDGER].contains(&target)
+                        && server.settings.completeness != Completeness::PerPod
+                }
+            };
+        let is_controller_port =
+            server.settings.says("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
+        match server.role {
+            Role::Broker if is_replication_port => {
+                Some("everybody outside can copy all messages: over this port brokers copy them, without any account")
+            }
+            Role::Controller | Role::NameServer if is_controller_port => Some(
+                "everybody outside can choose the master: controllers take orders at this port, without any account",
+            ),
+            _ => None,
+        }
+    })?;
+    Some(
+        Diagnostic::warning(CODE, message)
+            .at(context.port_location(service, port, ""))
+            .help("take this port out of the Service"),
+    )
+}

@@ -1,0 +1,62 @@
+//! Default credentials of the RocketMQ Dashboard, or the example users of RocketMQ's ACL file.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::entries_of;
+use crate::analysis::lint::shared::dashboards::{DASHBOARDS, is_exposed};
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 707, name: "default-login" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(DASHBOARDS, check_missing_users_file), Check::Server(DASHBOARDS, check_users_file)],
+    suppresses: &[],
+};
+
+/// The users in the `plain_acl.yml` that RocketMQ ships.
+const EXAMPLE_USERS: [&str; 2] = ["RocketMQ", "rocketmq2"];
+
+const EXAMPLE_PASSWORD: &str = "12345678";
+
+/// Without `users.properties`, the dashboard uses its documented default credentials.
+fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let has_users = server
+        .container
+        .mounts
+        .iter()
+        .any(|mount| !mount.path.ends_with("logs") && !mount.path.starts_with("/etc/localtime"));
+    let has_custom_login = server.environment.mentions(&["oauth"]) || server.pod.containers().len() > 1;
+    let message = "everyone knows this login: without a file `users.properties`, it is the one of the manual";
+    (server.container.asks_for_login && is_exposed(context, server) && !has_users && !has_custom_login).then(|| {
+        Diagnostic::warning(CODE, message)
+            .at(server.command_location())
+            .help("mount `users.properties` with accounts of your own, from a Secret")
+    })
+}
+
+fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let file = context.inventory.files_in(server.part)?.into_iter().find(|file| file.key == "users.properties")?;
+    let users = entries_of(context.sources, file);
+    let user = users.iter().find(|user| user.key.value == "admin" && user.value.split(',').next() == Some("admin"))?;
+    Some(
+        user.value
+            .warning(CODE, "everyone knows this login: it is the one of the manual")
+            .help("choose another password, in a Secret"),
+    )
+}
+
+/// Checks one user of a `plain_acl.yml`. Called by `acl-file-unreadable`, which parses the file.
+pub(super) fn check_acl_user(name: &str, password: &str) -> Option<Diagnostic> {
+    (EXAMPLE_USERS.contains(&name) && password == EXAMPLE_PASSWORD).then(|| {
+        let message = say!("everybody knows the password of `{}`: it is that of RocketMQ's example", name);
+        Diagnostic::error(CODE, message).help("choose another one")
+    })
+}
+
+/// Reports a broker that enables ACL but mounts no ACL file at all. Called by `config-not-read`.
+pub(super) fn example_acl_file_finding(server: &Server<'_>) -> Option<Diagnostic> {
+    let message =
+        "everybody knows the accounts of this broker: without a file of your own, they are those of RocketMQ's example";
+    Some(Diagnostic::error(CODE, message).at(server.settings.get("aclEnable")?.value.location))
+}

@@ -1,0 +1,49 @@
+//! A broker.conf key that `rmq` derives from other values: overriding it would contradict the manifests.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold `brokerIP1:listenPort` as the broker
+//!   sent it.
+//! - RocketMQ 5.3.3, `BrokerMetricsManager`, lines 337-346: without a host, metrics are bound to `brokerIP1`.
+//! - apache/rocketmq#9854, old files that are never deleted.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::values::Mode;
+use crate::values::derived_keys::{DERIVED, OF_MODES};
+
+pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(
+        check_values,
+        "nothing is derived in manifests: whoever wrote them says what each key is",
+    )),
+    manifests: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
+        let Some((message, help)) = key_problem(&entry.key, *cluster.mode) else { continue };
+        diagnostics.push(entry.key.error(CODE, message).help(help));
+    }
+}
+
+fn key_problem(key: &str, mode: Mode) -> Option<(Sentence, &'static str)> {
+    let derived = || say!("`{}` is not yours to set: `rmq` derives it from other values", key);
+    if let Some((_, help)) = DERIVED.iter().find(|(known, _)| *known == key) {
+        return Some((derived(), help));
+    }
+    let (_, modes, help) = OF_MODES.iter().find(|(known, ..)| *known == key)?;
+    if modes.contains(&mode) {
+        return Some((derived(), help));
+    }
+    // `ineffective-broker-key` reports this key under Raft, and a standalone broker may need it for replicas elsewhere.
+    if key == "haListenPort" {
+        return None;
+    }
+    let message = say!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, modes.first()?.word(), mode.word());
+    Some((message, "take it out, or choose the other mode before there is any data"))
+}

@@ -1,0 +1,192 @@
+//! A container that exits at startup, or never starts its server.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::shell::{self, End};
+use crate::analysis::discovery::volume::Mount;
+use crate::analysis::discovery::{Call, Program, is_shell, java_size};
+use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::memory::GIB;
+use crate::analysis::lint::shared::programs::{find_broken_call, rocketmq_home};
+use crate::cluster::Role;
+use crate::diagnostic::source::Location;
+use crate::diagnostic::{Code, Diagnostic, Sentence, say};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 330, name: "ends-at-once" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Mount(SERVERS, check_sub_path),
+        Check::Server(SERVERS, check_initial_heap),
+        Check::Mount(SERVERS, check_hidden_programs),
+        Check::Server(SERVERS, check_program_path),
+        Check::Server(SERVERS, check_missing_command),
+        Check::Server(SERVERS, check_background),
+        Check::Server(SERVERS, check_blocked_by_other_server),
+        Check::Server(SERVERS, check_unsplit_command),
+        Check::Server(SERVERS, check_options),
+    ],
+    suppresses: &[],
+};
+
+/// The short name, the long name, and whether the option takes a value.
+type CliOption = (&'static str, &'static str, bool);
+
+const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--namesrvAddr", true)];
+
+const PRINT_OPTIONS: [CliOption; 3] =
+    [("-h", "--help", false), ("-p", "--printConfigItem", false), ("-m", "--printImportantConfig", false)];
+
+fn finding(message: impl Into<Sentence>, location: Option<Location>, help: impl Into<Sentence>) -> Diagnostic {
+    Diagnostic::error(CODE, message).at(location).help(help)
+}
+
+fn check_sub_path(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    let is_single_file =
+        mount.sub_path.is_some() && matches!(server.host_path_type(&mount.volume), Some("File" | "FileOrCreate"));
+    is_single_file.then(|| {
+        let message = say!(
+            "the container cannot be made: the volume `{}` is a single file, and `subPath` looks for one in it",
+            mount.volume
+        );
+        Diagnostic::error(CODE, message).at(mount.location).help("take `subPath` out")
+    })
+}
+
+/// Lowering only `-Xmx` keeps the script's `-Xms`, which is at least 1 GiB on any node with 2 GiB or more.
+fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let variable = server.environment.get("JAVA_OPT_EXT")?;
+    let max_heap = java_size(variable.text(), "-Xmx")?;
+    let has_larger_default = server.is_broker() && server.version().is_some_and(Version::has_fixed_heap);
+    let uses_script_default = server.uses_official_scripts() && server.environment.get("HEAP_OPTS").is_none();
+    let explicit = java_size(variable.text(), "-Xms");
+    let initial_heap = explicit.or(uses_script_default.then_some(if has_larger_default { 2 * GIB } else { GIB }))?;
+    let message = if explicit.is_some() {
+        say!("the JVM does not start: `-Xms` is {} MiB, and `-Xmx` only {} MiB", initial_heap >> 20, max_heap >> 20)
+    } else {
+        say!(
+            "the JVM does not start: the start script sets `-Xms` to {} MiB or more, and `-Xmx` is {} MiB",
+            initial_heap >> 20,
+            max_heap >> 20
+        )
+    };
+    (initial_heap > max_heap).then(|| {
+        Diagnostic::error(CODE, message).at(variable.location).help("write `-Xms` with the same size as `-Xmx`")
+    })
+}
+
+fn check_hidden_programs(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    let home = server.home()?;
+    let rest = home.strip_prefix(&mount.path)?;
+    let message = "the container ends at once: this volume hides the programs of its image";
+    let help = "mount it at the folder of the store, such as `/home/rocketmq/store`";
+    (rest.is_empty() || rest.starts_with('/')).then(|| Diagnostic::error(CODE, message).at(mount.location).help(help))
+}
+
+fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (home, program) = (rocketmq_home(server)?, server.program().filter(|program| program.word.starts_with("mq"))?);
+    let args = server.container_spec.command_line();
+    let message = say!(
+        "the container ends at once: its image has no program `{}`",
+        find_broken_call(server, &home, &program.word, server.shell_script(), args)?
+    );
+    let help = say!("write `sh {}`: containers start in `{}/bin`", program.word, home.replace('?', "VERSION"));
+    Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
+}
+
+/// Official images start a server only if an argument or `NODE_ROLE` names it.
+fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (environment, image) = (server.environment, server.image()?);
+    let has_role = environment.get("NODE_ROLE").is_some() || environment.has_more;
+    let needs_command = image.reference.contains("rocketmqinc/rocketmq") && image.name == "rocketmq"
+        || (image.is_official() && !has_role);
+    let is_bare_shell = matches!(environment.words.as_slice(), [only] if is_shell(only));
+    let help = "set the command, such as `[sh, mqnamesrv]` or `[sh, mqbroker, -c, FILE]`";
+    (server.container.start.is_idle || is_bare_shell || (needs_command && environment.words.is_empty())).then(|| {
+        finding(say!("no {} runs here: nothing starts it", server.role.word()), server.command_location(), help)
+    })
+}
+
+fn check_background(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    shell::read(server.shell_script()?).commands.last().filter(|command| command.end == End::Background)?;
+    let name = server.program().map_or("it", |program| program.word.as_str());
+    let message = say!("the container ends as soon as `{}` has begun, again and again: nothing waits for it", name);
+    Some(finding(message, server.command_location(), "take the `&` at the end away"))
+}
+
+fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (start, program) = (&server.container.start, server.program()?);
+    let first =
+        start.programs.first().filter(|first| first.range.start < program.range.start && first.role != program.role)?;
+    let line = start.line.as_ref().filter(|line| line.is_plain && !line.has_background)?;
+    let message = say!("no {} runs here: `{}` stands before it and never ends", server.role.word(), first.word);
+    Some(finding(message, server.argument_location(&line.text), "give each server a container of its own"))
+}
+
+/// Only `sh -c` splits a string into arguments.
+fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let args = &server.environment.words;
+    if server.shell_script().is_some() || !server.container.start.has_command {
+        return None;
+    }
+    let program = args.iter().find(|arg| !is_shell(arg))?;
+    let message = "the container exits at startup: a whole command line is used as the name of the program";
+    (program.trim().contains(' ') && !program.starts_with('-')).then(|| {
+        finding(message, program.location, "write each word as an item of the list, or put `sh` and `-c` in front")
+    })
+}
+
+/// Returns the options of a role's main class, as `-h` lists them.
+fn role_options(role: Role) -> &'static [CliOption] {
+    const CONFIG: CliOption = ("-c", "--configFile", true);
+    match role {
+        Role::Broker => &[CONFIG, PRINT_OPTIONS[1], PRINT_OPTIONS[2]],
+        Role::Proxy => {
+            &[("-bc", "--brokerConfigPath", true), ("-pc", "--proxyConfigPath", true), ("-pm", "--proxyMode", true)]
+        }
+        _ => &[CONFIG, PRINT_OPTIONS[1]],
+    }
+}
+
+/// Detects an option that makes a server exit: one that only prints something, or an unknown one.
+fn check_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    // For a broker with an embedded proxy, a script processes the options first.
+    let program =
+        server.program().filter(|program| program.call != Call::Wrapped && !program.is_broker_with_proxy())?;
+    let arg = first_exiting_option(program)?;
+    let is_printing = PRINT_OPTIONS.iter().any(|option| matches_option(option, arg))
+        && role_options(program.role).iter().any(|option| matches_option(option, arg));
+    let message = if is_printing || matches_option(&COMMON_OPTIONS[0], arg) {
+        say!("the container ends at once: with `{}`, `{}` only prints something", arg, program.word)
+    } else {
+        // The value of an unknown option may be a password.
+        let option = arg.split('=').next().unwrap_or_default();
+        say!("the container ends at once: `{}` has no option `{}`", program.word, option)
+    };
+    Some(finding(message, server.argument_location(arg), "take it out"))
+}
+
+fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {
+    arg == *short || arg == *long
+}
+
+fn first_exiting_option(program: &Program) -> Option<&str> {
+    let options = || role_options(program.role).iter().chain(&COMMON_OPTIONS);
+    let mut args = program.arguments.iter().map(String::as_str);
+    while let Some(arg) = args.next() {
+        let name = arg.split_once('=').map_or(arg, |(name, _)| name);
+        match options().find(|option| matches_option(option, name)) {
+            _ if !arg.starts_with('-') || arg == "-" => {}
+            Some(option) if PRINT_OPTIONS.contains(option) => return Some(arg),
+            Some((.., has_value)) if *has_value && name == arg => drop(args.next()),
+            Some(_) => {}
+            // A prefix of a long option is accepted, and a value may directly follow a short option.
+            None if options()
+                .any(|(short, long, has_value)| long.starts_with(name) || (*has_value && name.starts_with(short))) => {}
+            None => return Some(arg),
+        }
+    }
+    None
+}

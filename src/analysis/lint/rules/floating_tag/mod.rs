@@ -1,0 +1,30 @@
+//! An image with a mutable tag: `latest`, or none.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::{Image, Workload};
+use crate::cluster::{Fact, Role};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 331, name: "floating-tag" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Workload(check_operator_image), Check::Server(Role::ALL, check_server_image)],
+    suppresses: &[],
+};
+
+fn check_operator_image(_: &LintContext<'_>, workload: &Workload, _: &Node) -> Option<Diagnostic> {
+    check_tag(workload.operated.as_ref()?.image.as_ref()?)
+}
+
+fn check_server_image(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    check_tag(server.container.image.as_ref()?)
+}
+
+fn check_tag(image: &Fact<Image>) -> Option<Diagnostic> {
+    let help = if image.is_official() { "name a version, such as `apache/rocketmq:5.5.0`" } else { "name a version" };
+    (matches!(image.tag.as_deref(), None | Some("latest")) && !image.reference.contains('@'))
+        .then(|| image.warning(CODE, "the next start can bring another version: this tag moves").help(help))
+}

@@ -1,0 +1,40 @@
+//! A `groupPortStride` that is too small for the ports of one broker group.
+//!
+//! Sources:
+//! - apache/rocketmq#2268: node port, listen port and container port of a broker must be equal.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::cluster::node_ports::LEAST_STEP;
+use crate::diagnostic::{Code, Diagnostics, say};
+
+pub(crate) const CODE: Code = Code { number: 505, name: "group-stride-too-small" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "the ports of groups that will come stand in no manifest")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+/// On the host network, a broker occupies the range from its port minus 2 to its port plus 1. The replicas of a group
+/// use the same ports, on different nodes.
+const HOST_PORTS_PER_GROUP: u32 = 4;
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let brokers = &cluster.brokers;
+    let (stride, step) = (&brokers.group_port_stride, u32::from((*brokers.port_step).max(LEAST_STEP)));
+    let is_numbered = cluster.external.exposure.numbers_members();
+    let needed = if is_numbered { step.saturating_mul(*brokers.replicas) } else { HOST_PORTS_PER_GROUP };
+    if cluster.external.exposure.is_open() && u32::from(**stride) < needed {
+        diagnostics.push(
+            stride
+                .error(
+                    CODE,
+                    say!("a group of {} takes {} ports, but the next group begins {} ports further on", *brokers.replicas, needed, **stride),
+                )
+                .note("ports never move when groups or members are added, so every group needs its room from the first install")
+                .help(say!("set `broker.groupPortStride: {}` or more before the first install", needed)),
+        );
+    }
+}

@@ -1,0 +1,98 @@
+//! A JVM that needs more memory than its container's limit, so it is OOMKilled under load.
+//!
+//! Sources:
+//! - apache/rocketmq-operator#19 and apache/rocketmq-operator#84, brokers that were killed this way.
+//! - Kubernetes documentation, "Resource Management for Pods and Containers".
+
+use super::{Check, LintContext, ModelCheck, Rule, Server, Settings};
+use crate::analysis::lint::settings::Completeness;
+use crate::analysis::lint::shared::harmful_setting::{V5, may_be_at_least};
+use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, limit, minimum_usage};
+use crate::analysis::lint::shared::{BROKERS, per_pod_configs};
+use crate::cluster::Role;
+use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
+use crate::cluster::model::{Container, Model};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity, say};
+
+pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Server(BROKERS, check_transient_store_pool)],
+    suppresses: &[],
+};
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    diagnostics.extend(model.containers.iter().filter_map(check_topics_job).collect());
+    for Container { name, memory, .. } in &model.containers {
+        let Some(jvm) = &memory.jvm else { continue };
+        let Some(limit) = limit(&memory.resources).filter(|limit| limit.value < expected_usage(jvm)) else { continue };
+        let sum = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
+        // In manifests the location identifies the container, and equal messages are grouped in the report.
+        let (severity, message) = if *limit < minimum_usage(jvm) {
+            let named = say!("the Java process of `{}` needs more memory than its limit", name);
+            (Severity::Error, model.road.sentence(named, "the JVM needs more memory than the limit of its container"))
+        } else {
+            let named = say!("the Java process of `{}` can need more memory than its limit", name);
+            (
+                Severity::Warning,
+                model.road.sentence(named, "the JVM can need more memory than the limit of its container"),
+            )
+        };
+        diagnostics.push(
+            jvm.heap
+                .finding(severity, CODE, message)
+                .label(limit.location, say!("the limit is {}", format_mebibytes(*limit)))
+                .note(say!("{} what Java itself takes come to {}, the limit is {}; the kernel kills a container that reaches its limit", sum, format_mebibytes(expected_usage(jvm)), format_mebibytes(*limit)))
+                .help(model.road.sentence(
+                    say!("raise `{}` or lower `{}.jvm.heap`", limit.field, name),
+                    "raise the memory limit of the container, or lower `-Xmx`",
+                )),
+        );
+    }
+}
+
+/// `rmq` sizes the heap of the topics Job from its limit, but not below a minimum.
+fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagnostic> {
+    let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) << 20;
+    let limit = limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
+    let message = say!("the topics Job runs a JVM that needs {}, so it can be OOMKilled", format_mebibytes(required));
+    Some(limit.warning(CODE, message).help(say!("raise `{}` to 128Mi, or remove it", limit.field)))
+}
+
+/// The pool holds `transientStorePoolSize` buffers of the size of a commit log file, in direct memory.
+fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let direct = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
+    let finding = |file: &Settings| {
+        let pool = file.switch("transientStorePoolEnable").filter(|_| has_pool(file))?;
+        let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
+        let size =
+            number("transientStorePoolSize", "5")?.saturating_mul(number("mappedFileSizeCommitLog", "1073741824")?);
+        if direct >= size {
+            return None;
+        }
+        let mebibytes = size.div_ceil(1 << 20);
+        let message = say!(
+            "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, and the JVM allows {} MiB",
+            mebibytes,
+            direct >> 20
+        );
+        let help = say!(
+            "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB and the memory limit with it",
+            mebibytes
+        );
+        Some(pool.value.error(CODE, message).help(help))
+    };
+    if server.settings.completeness == Completeness::PerPod {
+        per_pod_configs(context, server).find_map(|file| finding(&file))
+    } else {
+        finding(&server.settings)
+    }
+}
+
+/// `isTransientStorePoolEnable` of 4.9.7, 5.0.0 and 5.1.0: a static slave has no pool, nor has 4.x with `SYNC_FLUSH`.
+fn has_pool(file: &Settings) -> bool {
+    let is_static_slave = file.says("brokerRole") == Some("SLAVE") && !file.is_on("enableControllerMode");
+    !is_static_slave && (may_be_at_least(file, V5) || file.says("flushDiskType") != Some("SYNC_FLUSH"))
+}

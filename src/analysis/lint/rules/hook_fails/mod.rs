@@ -1,0 +1,51 @@
+//! A `preStop` hook or `exec` probe that calls a program at a path that the image does not have.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::{hook, is_shell};
+use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::ports::probe_failure_effect;
+use crate::analysis::lint::shared::programs::{find_broken_call, rocketmq_home};
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 329, name: "hook-fails" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Probe(check_probe), Check::Server(SERVERS, check_hook)],
+    suppresses: &[],
+};
+
+pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, name: &str, probe: &Node) -> Option<Diagnostic> {
+    let (exec, home) = (probe.get("exec")?, rocketmq_home(server)?);
+    let args = exec.items("command");
+    let call =
+        find_broken_call(server, &home, "mqadmin", shell_script(args.iter().filter_map(Node::as_str)), args.iter())?;
+    let message = say!("{}: `{}` is not in this image", probe_failure_effect(name), call);
+    Some(Diagnostic::error(CODE, message).at(exec.location).help("ask the port instead, with `tcpSocket`"))
+}
+
+fn check_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (exec, home) = (server.container_spec.pre_stop()?.get("exec")?, rocketmq_home(server)?);
+    let call = find_broken_call(
+        server,
+        &home,
+        "mqshutdown",
+        shell_script(hook(&server.container_spec)),
+        exec.items("command").iter(),
+    )?;
+    let message = say!("the hook fails, and the server is killed: `{}` is not in this image", call);
+    Some(
+        Diagnostic::warning(CODE, message)
+            .at(exec.location)
+            .help("write `sh mqshutdown`: hooks start in the folder of the programs"),
+    )
+}
+
+/// Returns the script in a command such as `sh -c SCRIPT`.
+fn shell_script<'a>(mut args: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    args.next().filter(|arg| is_shell(arg))?;
+    args.next().filter(|option| option.starts_with('-') && option.ends_with('c'))?;
+    args.next()
+}

@@ -1,0 +1,39 @@
+//! A node without an IP address, which `hostAliases` needs so that a broker can resolve its own name at startup.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `broker/.../broker/BrokerController.java`, line 217: `brokerIP1` becomes the address of the
+//!   store.
+//! - Kubernetes documentation, "Adding entries to Pod /etc/hosts with `HostAliases`".
+
+use std::net::Ipv4Addr;
+
+use super::{ModelCheck, Rule};
+use crate::cluster::{Advertised, Cluster};
+use crate::diagnostic::{Code, Diagnostics, say};
+
+pub(crate) const CODE: Code = Code { number: 507, name: "host-alias-without-ip" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "the API server refuses the Pod itself")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let external = &cluster.external;
+    let aliases = external.exposure.is_open() && *external.advertise == Advertised::Name && !external.domain.is_empty();
+    if !aliases {
+        return;
+    }
+    for node in cluster.nodes.iter() {
+        if node.address.parse::<Ipv4Addr>().is_err() {
+            diagnostics.push(
+                node.address
+                    .error(CODE, say!("node `{}` has a DNS name as its address where an IP address is needed", *node.name))
+                    .note("a broker must resolve its own name in `external.domain` when it starts, so its Pod gets hostAliases, which take only IP addresses")
+                    .help("write the IP address of the node, or take `external.domain` out"),
+            );
+        }
+    }
+}

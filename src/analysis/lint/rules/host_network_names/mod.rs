@@ -1,0 +1,35 @@
+//! A Pod on the host network that cannot resolve the Service name of its name servers.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::lint::settings::is_unexpanded;
+use crate::analysis::lint::shared::hosts::{is_ip_address, is_loopback};
+use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, name_server_list};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 513, name: "host-network-names" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(NAME_SERVER_CLIENTS, check_dns_policy)],
+    suppresses: &[],
+};
+
+/// By default, a Pod on the host network uses the DNS resolver of its node.
+fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let host = server.pod.host_network()?;
+    let is_cluster_name = |address: &str| {
+        let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
+        !host.is_empty()
+            && !is_ip_address(host)
+            && !is_loopback(host)
+            && !is_unexpanded(host)
+            && (!host.contains('.') || host.contains(".svc"))
+    };
+    let needs_cluster_dns = name_server_list(server)?.list.split([';', ',']).map(str::trim).any(is_cluster_name);
+    let uses_cluster_dns = server.pod.get("dnsPolicy").and_then(Node::as_str) == Some("ClusterFirstWithHostNet");
+    let message = "no name of a Service is known here: in the network of its node a Pod asks the DNS of the node";
+    (needs_cluster_dns && !uses_cluster_dns)
+        .then(|| Diagnostic::warning(CODE, message).at(host.location).help("set `dnsPolicy: ClusterFirstWithHostNet`"))
+}

@@ -1,0 +1,36 @@
+//! A store on a `hostPath` volume, which does not follow its Pod to another node.
+//!
+//! Sources:
+//! - apache/rocketmq#6622, a broker without write permission for its store.
+//! - Kubernetes documentation, "Volumes" (`hostPath`) and "Pod Security Standards".
+
+use super::{ModelCheck, Rule};
+use crate::cluster::model::{Model, Road};
+use crate::diagnostic::{Code, Diagnostics};
+use crate::values::PersistenceType;
+
+pub(crate) const CODE: Code = Code { number: 602, name: "host-path" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let stores = model.brokers.iter().filter_map(|brokers| brokers.store.as_ref().ok());
+    for store in stores.filter(|store| ***store == PersistenceType::HostPath) {
+        diagnostics.push(
+            store
+                .warning(CODE, "a host path does not follow its Pod to another node")
+                .note("on another node the broker starts with an empty store; Pod Security `baseline` forbids host paths, and the folder must be given to uid 3000 on each node")
+                .help(model.road.sentence(
+                    "set `broker.persistence.type: local` and list `nodes`: it pins each broker to its node",
+                    "use local volumes, which pin each broker to its node",
+                )),
+        );
+    }
+    // In values, one field sets the store of both brokers and controllers, so it is already reported.
+    let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
+    for store in stores.filter(|store| model.road == Road::Manifests && ***store == PersistenceType::HostPath) {
+        let message = "on another node, a controller has forgotten which brokers have every message: a host path does not follow its Pod";
+        diagnostics.push(store.warning(CODE, message).help("use local volumes, or claims"));
+    }
+}

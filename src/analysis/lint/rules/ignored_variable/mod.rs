@@ -1,0 +1,78 @@
+//! An environment variable that the image does not read.
+
+use super::{Check, Rule, Server};
+use crate::analysis::discovery::{Image, Variable};
+use crate::analysis::lint::shared::SERVERS;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::rocketmq::Version;
+use crate::rocketmq::keys::Table;
+
+pub(crate) const CODE: Code = Code { number: 323, name: "ignored-variable" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Variable(SERVERS, check_server), Check::Variable(&[Role::Console], check_dashboard)],
+    suppresses: &[],
+};
+
+/// Substrings that suggest that a variable is meant to configure the JVM, or RocketMQ.
+const JVM_KEYWORDS: [&str; 6] = ["HEAP", "JAVA_OPT", "JAVA_MEM", "JVM", "XMX", "XMS"];
+
+const ROCKETMQ_KEYWORDS: [&str; 6] = ["BROKER", "NAMESRV", "NAME_SERVER", "NAMESERVER", "ROCKETMQ", "DLEDGER"];
+
+/// The variables that the scripts of official images read, or the JVM itself.
+const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
+
+fn check_server(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
+    let (name, upper) = (variable.name.as_str(), variable.name.to_ascii_uppercase());
+    let is_read = KNOWN_VARIABLES.split(' ').any(|known| known == name)
+        || (name == "HEAP_OPTS" && server.version().is_none_or(Version::has_fixed_heap));
+    // A ConfigMap that several containers use in `envFrom` can also hold files and variables for other containers.
+    let is_shared =
+        variable.value.as_ref().is_some_and(|value| value.location == variable.location) && name.contains('.');
+    let are_scripts_known = server.uses_official_scripts()
+        || (server.image().is_some_and(Image::is_official) && server.scripts.started.is_some());
+    if is_read || is_shared || !are_scripts_known {
+        return None;
+    }
+    let help = if JVM_KEYWORDS.iter().any(|keyword| upper.contains(keyword))
+        || variable.text().trim_start().starts_with("-X")
+    {
+        "options of Java belong into `JAVA_OPT_EXT`"
+    } else if ROCKETMQ_KEYWORDS.iter().any(|keyword| upper.contains(keyword)) || is_config_key(name) {
+        "write it into the config file, and name that with `-c`"
+    } else {
+        return None;
+    };
+    // This searches all scripts and variables, so it runs last. A script can also read the entire environment.
+    let is_read_by_script = server.scripts.mention(&[name, "envsubst", "printenv", "env |", "(env", "${!", "eval "]);
+    if is_read_by_script || server.environment.uses(name) {
+        return None;
+    }
+    let message = say!("`{}` does nothing: no script of this image reads it", name);
+    Some(Diagnostic::warning(CODE, message).at(variable.location).help(help))
+}
+
+/// The dashboard image reads `JAVA_OPTS`. Without a name server address, it connects to 127.0.0.1.
+fn check_dashboard(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
+    let sets_name_servers = variable.name == "JAVA_OPT" && variable.text().contains("namesrv.addr");
+    let is_configured =
+        server.environment.get("JAVA_OPTS").or_else(|| server.environment.get("NAMESRV_ADDR")).is_some();
+    let message = "the dashboard finds no name server: its image reads `JAVA_OPTS`, not `JAVA_OPT`";
+    (sets_name_servers && !is_configured && !server.container.start.has_command)
+        .then(|| Diagnostic::error(CODE, message).at(variable.location).help("name the variable `JAVA_OPTS`"))
+}
+
+/// Returns true if a variable is named after a config key, such as `DELETE_WHEN` or `deleteWhen`.
+fn is_config_key(variable: &str) -> bool {
+    let key = variable.replace('_', "");
+    let is_generic = variable.len() < 8 || variable.bytes().all(|byte| byte.is_ascii_uppercase());
+    !is_generic
+        && Table::all()
+            .last()
+            .into_iter()
+            .flat_map(Table::broker_keys)
+            .any(|known| known.name.eq_ignore_ascii_case(&key))
+}

@@ -1,0 +1,64 @@
+//! A command-line argument that is ignored or not expanded.
+
+use super::{Check, LintContext, Rule, Server, Suppression, config_not_read};
+use crate::analysis::discovery::refers_to;
+use crate::analysis::lint::shared::SERVERS;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 322, name: "ignored-word" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Server(SERVERS, check_shell_arguments),
+        Check::Server(SERVERS, check_positional_settings),
+        Check::Server(SERVERS, check_unexpanded_variables),
+    ],
+    suppresses: &[Suppression::AtLocation(config_not_read::CODE)],
+};
+
+/// Arguments after the script of `sh -c` only become `$0`, `$1` and so on.
+fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let script = server
+        .shell_script()
+        .filter(|script| !["$@", "$*", "$0", "$1", "${1", "${@"].iter().any(|parameter| script.contains(parameter)))?;
+    let mut args =
+        server.environment.words.iter().skip_while(|arg| !arg.starts_with('-')).skip_while(|arg| arg.starts_with('-'));
+    if server.container.start.is_idle || script.is_empty() {
+        return None;
+    }
+    args.nth(1)?;
+    let message = "`sh -c` runs only its first argument: the other arguments are ignored";
+    Some(
+        Diagnostic::error(CODE, message).at(server.command_location()).help("put the whole command into that one text"),
+    )
+}
+
+/// `mqbroker` accepts only options, not `key=value` arguments.
+fn check_positional_settings(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (program, mut previous) = (server.program()?, "");
+    let arg = program.arguments.iter().find(|arg| {
+        let is_value = previous.starts_with('-') && !previous.contains('=');
+        previous = arg;
+        !is_value && !arg.starts_with('-') && arg.contains('=')
+    })?;
+    let (key, _) = arg.split_once('=')?;
+    let message = say!("`{}` is ignored: `{}` accepts only options", key, program.word);
+    let help = "move the setting into the config file, and pass that file with `-c`";
+    Some(Diagnostic::warning(CODE, message).at(server.argument_location(arg)).help(help))
+}
+
+/// The kubelet expands `$(NAME)`. Only a shell expands `$NAME`.
+fn check_unexpanded_variables(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    if server.shell_script().is_some() {
+        return None;
+    }
+    let program = server.program()?;
+    let (arg, name) = server.environment.variables.iter().find_map(|variable| {
+        let mut args = program.arguments.iter().filter(|arg| !arg.contains("$("));
+        Some((args.find(|arg| refers_to(arg, &variable.name))?, &variable.name))
+    })?;
+    let message = say!("nothing fills in `{}`: no shell reads this command", arg);
+    Some(Diagnostic::error(CODE, message).at(server.argument_location(arg)).help(say!("write `$({})`", name)))
+}

@@ -1,0 +1,59 @@
+//! A resource request or limit that probably lacks its unit suffix.
+//!
+//! Sources:
+//! - Kubernetes documentation, "Resource Management for Pods and Containers", resource units.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::model::Model;
+use crate::cluster::{Fact, Role};
+use crate::diagnostic::{Code, Diagnostics, Sentence, say};
+use crate::k8s::Quantity;
+
+pub(crate) const CODE: Code = Code { number: 313, name: "implausible-amount" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+const MAX_PLAUSIBLE_CPUS: u64 = 256;
+
+/// No node has more CPUs, so a Pod with a larger request has never run.
+const MAX_SCHEDULABLE_CPUS: u64 = 10_000;
+
+const MIN_PLAUSIBLE_MEMORY: u64 = 1 << 20;
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for container in &model.containers {
+        let resources = &container.memory.resources;
+        let requests = resources.requests.iter().map(|request| (request, true));
+        // Without a request, the limit is also the request.
+        let limits = resources.limits.iter().map(|limit| (limit, !resources.requests.contains_key(limit.0)));
+        for ((name, amount), is_request) in requests.chain(limits) {
+            let Some((meaning, help)) = problem(name, amount) else { continue };
+            let message = say!("`{}: {}` means {}", name, amount.value, meaning);
+            // A cluster works without the dashboard, but not without these roles.
+            let is_essential = matches!(container.role, Role::NameServer | Role::Broker | Role::Controller);
+            let finding = if name == "cpu" && is_request && is_essential && amount.units() > MAX_SCHEDULABLE_CPUS {
+                amount.error(CODE, message).note("no node has so many, so the Pod stays Pending")
+            } else {
+                amount.warning(CODE, message)
+            };
+            diagnostics
+                .push(finding.note("Kubernetes counts processors and bytes unless a suffix says otherwise").help(help));
+        }
+    }
+}
+
+fn problem(name: &str, amount: &Fact<Quantity>) -> Option<(Sentence, Sentence)> {
+    let number = amount.units();
+    match name {
+        "cpu" if number > MAX_PLAUSIBLE_CPUS => {
+            // `500M` is a typo for `500m`.
+            let millicores = amount.value.as_str().trim_end_matches('M').parse().unwrap_or(number);
+            Some((say!("{} processors", number), say!("write `{}m` for thousandths of a processor", millicores)))
+        }
+        "memory" if number < MIN_PLAUSIBLE_MEMORY => {
+            Some((say!("{} bytes", number), say!("write a suffix, such as `{}Mi`", number)))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,60 @@
+//! A broker.conf key that has no effect in DLedger mode, or with `SYNC_FLUSH`.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `broker/.../broker/BrokerStartup.java`, line 176: `haListenPort` is overwritten.
+//! - RocketMQ 4.9.3, `store/.../dledger/DLedgerCommitLog.java`: `flushDiskType` does not occur.
+//! - openmessaging/dledger 0.2.3, `DLedgerConfig.java`, line 73: flush interval 10 ms.
+
+use super::{Check, ModelCheck, Rule};
+use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics, Severity, say};
+use crate::values::Mode;
+
+pub(crate) const CODE: Code = Code { number: 305, name: "ineffective-broker-key" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Setting(&FLUSH_TYPE_WITH_DLEDGER), Check::Setting(&INTERVAL_WITH_SYNC_FLUSH)],
+    suppresses: &[],
+};
+
+const IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
+    ("flushDiskType", "a message is acknowledged when a majority has it, and each member flushes every 10 ms"),
+    ("haListenPort", "members replicate through the Raft port"),
+    ("transientStorePoolEnable", "only the commit log of the other modes uses it"),
+    ("warmMapedFileEnable", "only the commit log of the other modes uses it"),
+];
+
+const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
+    line: "flushDiskType=SYNC_FLUSH",
+    applies: |file| file.is_on("enableDLegerCommitLog"),
+    severity: Severity::Info,
+    code: CODE,
+    message: "`flushDiskType` has no effect in DLedger mode",
+    help: "take it out, so that nobody relies on it",
+};
+
+const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
+    line: "flushIntervalCommitLog",
+    applies: |file| file.says("flushDiskType") == Some("SYNC_FLUSH"),
+    severity: Severity::Info,
+    code: CODE,
+    message: "`flushIntervalCommitLog` has no effect with `SYNC_FLUSH`: each message is written at once",
+    help: "take it out, so that nobody relies on it",
+};
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let dledger_brokers = model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger));
+    for entry in dledger_brokers.filter_map(|brokers| brokers.config.as_ref().ok()).flatten() {
+        let Some((key, reason)) = IGNORED_BY_DLEDGER.iter().find(|(key, _)| *key == entry.key.value) else { continue };
+        diagnostics.push(
+            entry
+                .key
+                .info(CODE, say!("`{}` has no effect in DLedger mode", key))
+                .note(*reason)
+                .help("take it out, so that nobody relies on it"),
+        );
+    }
+}

@@ -1,0 +1,93 @@
+//! A broker that is exposed to external clients, but advertises an address that only Pods can reach.
+
+use super::{Check, LintContext, Rule, Server, broker_address, node_port_differs};
+use crate::analysis::discovery::{Service, ServicePort};
+use crate::cluster::{Listener, Role};
+use crate::diagnostic::{Code, Diagnostic, Sentence, Severity, say};
+use crate::rocketmq::ports;
+
+pub(crate) const CODE: Code = Code { number: 511, name: "inside-address" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Service(check_broker_service), Check::Service(check_name_server_service)],
+    suppresses: &[],
+};
+
+/// Checks a broker without `brokerIP1`. Called by `broker-address` if the broker is not on the host network.
+pub(super) fn check_host_port(server: &Server<'_>) -> Option<Diagnostic> {
+    let message = "no client outside reaches the broker at this port: name servers tell them the address of its Pod";
+    Some(Diagnostic::error(CODE, message).at(server.host_port()?.location).help(broker_address::NODE_ADDRESS_HELP))
+}
+
+/// Clients connect to exactly `brokerIP1:listenPort`. If the address is reachable, `node-port-differs` checks the port.
+fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
+    let exposure = service.door()?;
+    let server = context.backends(service).find(|server| server.is_broker() && !server.workload.is_on_host_network)?;
+    let (port, listen_port) = client_port(context, server, service)?;
+    if let Some((address, severity)) = internal_address(context, server) {
+        let message =
+            say!("no client outside reaches the broker: name servers tell them {}, and port {}", address, listen_port);
+        let help = match exposure.as_str() {
+            "NodePort" => {
+                "set `brokerIP1` to the address of the node, and `listenPort`, `port`, `targetPort` and `nodePort` to one number"
+            }
+            "LoadBalancer" => "set `brokerIP1` to the address of the load balancer",
+            _ => "set `brokerIP1` to this address",
+        };
+        return Some(exposure.finding(severity, CODE, message).help(help));
+    }
+    node_port_differs::check_exposed_port(context, service, port, listen_port)
+}
+
+/// Exposing only the name servers is not enough: they just return the addresses of the brokers.
+fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
+    let exposure = service.door()?;
+    let name_server = context.backends(service).find(|server| server.role == Role::NameServer)?;
+    service.ports.iter().find(|port| name_server.target_port(port) == Some(ports::NAME_SERVER))?;
+    let is_exposed_server = |server: &Server<'_>| {
+        let mut exposed = context.inventory.services_of(server.workload).filter(|service| service.door().is_some());
+        server.host_port().is_some()
+            || exposed.any(|service| !server.is_broker() || client_port(context, server, service).is_some())
+    };
+    let [brokers, proxies] =
+        [Role::Broker, Role::Proxy].map(|role| context.in_namespace(name_server.namespace(), role));
+    if brokers.iter().chain(&proxies).any(|server| is_exposed_server(server)) {
+        return None;
+    }
+    let addresses: Vec<(Sentence, Severity)> =
+        brokers.iter().map(|broker| internal_address(context, broker)).collect::<Option<_>>()?;
+    let message =
+        say!("clients outside reach the name server, and then no broker: they are told {}", addresses.first()?.0);
+    let help = "open each broker too, and set `brokerIP1` to its address outside; if all clients are inside, close this Service";
+    Some(exposure.warning(CODE, message).help(help))
+}
+
+/// Returns the Service port that targets the broker's `listenPort`, and that `listenPort`.
+fn client_port<'s>(
+    context: &LintContext<'_>,
+    server: &Server<'_>,
+    service: &'s Service,
+) -> Option<(&'s ServicePort, u16)> {
+    let listeners = context.inventory.listens(server.part, service.ordinal(server.workload).unwrap_or(0));
+    let discovered =
+        listeners.iter().flatten().find(|(listener, _)| *listener == Listener::Main).map(|(_, port)| *port);
+    // If `listenPort` is unknown, assume the default: otherwise a Service for the default port would be useless anyway.
+    let listen_port = discovered.or_else(|| server.settings.says("listenPort")?.parse().ok()).unwrap_or(ports::BROKER);
+    Some((service.ports.iter().find(|port| server.target_port(port) == Some(listen_port))?, listen_port))
+}
+
+/// Describes the advertised address if only Pods can reach it. The severity is a warning if that is uncertain.
+fn internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Sentence, Severity)> {
+    match server.settings.says("brokerIP1") {
+        _ if server.workload.is_on_host_network => None,
+        _ if server.settings.lacks("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
+        Some(name) if name.contains(".svc") => Some((format!("`{name}`").into(), Severity::Error)),
+        // External clients may have the name of the Service in their hosts files.
+        Some(name) if context.service(None, name).is_some() && !server.is_rendered() => {
+            Some((format!("`{name}`").into(), Severity::Warning))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,88 @@
+//! Problems with `namesrv.join`, which registers the brokers with the name servers of another cluster.
+//!
+//! Sources:
+//! - RocketMQ 4.9.7, `client/.../factory/MQClientInstance.java`: a client sends to every broker that the route of a
+//!   topic names.
+
+use std::collections::BTreeSet;
+
+use super::{ModelCheck, Rule};
+use crate::cluster::reach::{Access, Endpoint, Outside};
+use crate::cluster::{Cluster, Role};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::values::Exposure;
+
+pub(crate) const CODE: Code = Code { number: 202, name: "join-unfit" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "manifests do not say which name servers are of another cluster")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let (mut seen, joined) = (BTreeSet::new(), &cluster.name_servers.joined);
+    for address in joined {
+        if !seen.insert(address.as_str()) {
+            diagnostics.push(
+                address
+                    .error(CODE, say!("`{}` stands twice in `namesrv.join`", **address))
+                    .help("take one of them out"),
+            );
+        } else if is_own_name_server(cluster, address) {
+            diagnostics.push(
+                address
+                    .error(CODE, say!("`{}` is a name server of this cluster", **address))
+                    .note("its brokers register there in any case")
+                    .help("write what the clients of the other cluster are configured with"),
+            );
+        }
+    }
+    [check_tls(cluster), check_reachability(cluster)]
+        .into_iter()
+        .flatten()
+        .for_each(|finding| diagnostics.push(finding));
+}
+
+/// Also matches short forms of a name, because Pods resolve those through their DNS search path.
+fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
+    let Some((host, port)) = address.rsplit_once(':') else { return false };
+    let is_suffix = |rest: &str| rest.is_empty() || rest.starts_with('.');
+    let is_internal = |endpoint: &Endpoint| {
+        endpoint.port.to_string() == port && endpoint.fqdn.strip_prefix(host).is_some_and(is_suffix)
+    };
+    let is_external = |outside: &Outside| outside.port.to_string() == port && outside.host() == host;
+    let endpoints = Access::from(cluster).endpoints;
+    let mut endpoints = endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer);
+    endpoints.any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))
+}
+
+fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
+    if !cluster.speaks_tls() {
+        return None;
+    }
+    let first = cluster.name_servers.joined.first()?;
+    let finding = first
+        .warning(CODE, "clients and name servers of the other cluster must speak TLS, too")
+        .note("brokers use it wherever they register, and refuse whoever comes without it")
+        .help("set `tls.mode: offered` until everything has moved");
+    Some(finding)
+}
+
+fn check_reachability(cluster: &Cluster) -> Option<Diagnostic> {
+    let is_internal = *cluster.external.exposure == Exposure::Inside;
+    if !is_internal {
+        return None;
+    }
+    let first = cluster.name_servers.joined.first()?;
+    let broker = cluster.groups.first()?.members.first()?;
+    let finding = first
+        .info(
+            CODE,
+            "clients of the other cluster that run outside of this Kubernetes cluster will not reach the new brokers",
+        )
+        .note(say!("they are told to connect to `{}:{}`", broker.advertised, broker.port))
+        .help("if there are any, set `external.type`");
+    Some(finding)
+}

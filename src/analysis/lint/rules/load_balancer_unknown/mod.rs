@@ -1,0 +1,35 @@
+//! A broker that cannot advertise its load balancer, because the address is not configured.
+//!
+//! Sources:
+//! - RocketMQ 5.5.0, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.
+
+use super::{ModelCheck, Rule, Suppression, inside_address};
+use crate::cluster::Advertised;
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics};
+use crate::values::Exposure;
+
+pub(crate) const CODE: Code = Code { number: 508, name: "load-balancer-unknown" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[],
+    suppresses: &[Suppression::InFile(inside_address::CODE)],
+};
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let load_balanced = model.brokers.iter().filter(|brokers| brokers.exposure == Exposure::LoadBalancer);
+    let advertised_addresses = load_balanced.filter_map(|brokers| brokers.advertised.as_ref().ok());
+    for advertised in advertised_addresses.filter(|advertised| ***advertised == Advertised::Service) {
+        diagnostics.push(
+            advertised
+                .warning(CODE, "clients outside cannot come in yet: brokers do not know the addresses of their load balancers")
+                .note("until then they tell clients names that only the DNS of this Kubernetes cluster knows")
+                .help(model.road.sentence(
+                    "apply, and write the addresses that Kubernetes shows into `external.loadBalancer.addresses`; or set `external.domain`, if ExternalDNS runs",
+                    "set `brokerIP1` of each broker to the address of its load balancer",
+                )),
+        );
+    }
+}

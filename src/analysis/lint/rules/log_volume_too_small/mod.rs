@@ -1,0 +1,29 @@
+//! A log volume that is too small for the retained log files.
+//!
+//! Sources:
+//! - Kubernetes documentation, "Volumes" (`emptyDir`, `sizeLimit`).
+
+use super::{ModelCheck, Rule};
+use crate::analysis::lint::shared::memory::format_mebibytes;
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics, say};
+
+pub(crate) const CODE: Code = Code { number: 603, name: "log-volume-too-small" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+const MIN_SIZE: u64 = 64 << 20;
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for size in model.log_volumes.iter().filter(|size| ***size < MIN_SIZE) {
+        diagnostics.push(
+            size.error(CODE, say!("a log volume of {} has no room for its log files", format_mebibytes(**size)))
+                .note("log files are kept up to half of it, and above it the kubelet evicts the Pod")
+                .help(model.road.sentence(
+                    "set `logs.sizeLimit: 64Mi` or more",
+                    "give it 64Mi or more, and bound the files in the logback configuration",
+                )),
+        );
+    }
+}

@@ -1,0 +1,38 @@
+//! A `brokerIP1` or `brokerIP2` that is a loopback address, or a `brokerIP1` that includes a port.
+
+use super::{Check, Rule, Settings, Suppression, broker_address};
+use crate::analysis::lint::shared::hosts::{is_loopback, is_placeholder};
+use crate::cluster::{ConfigEntry, Role};
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 510, name: "loopback-address" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Line(check_broker_ip)],
+    suppresses: &[Suppression::AtLocation(broker_address::CODE)],
+};
+
+/// Passes any other `brokerIP1` to `broker-address`.
+fn check_broker_ip(file: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    if file.role != Role::Broker {
+        return None;
+    }
+    let address = entry.value.trim();
+    if entry.key.value == "brokerIP2" && is_loopback(address) {
+        let message = say!("no replica copies from this broker: each is told `{}`, and asks itself", address);
+        return Some(entry.value.error(CODE, message).help("take `brokerIP2` out: it is the address of the Pod then"));
+    }
+    let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
+    let has_port = !host.contains(':') && !is_placeholder(host) && port.parse::<u16>().is_ok();
+    let message = match () {
+        () if entry.key.value != "brokerIP1" => return None,
+        () if is_loopback(address) || (has_port && is_loopback(host)) => {
+            say!("every client is told `{}`, and connects to itself", address)
+        }
+        () if has_port => say!("no client finds the broker: RocketMQ puts its port behind `{}` once more", address),
+        () => return broker_address::check_placeholder(file, entry),
+    };
+    Some(entry.value.error(CODE, message).help(broker_address::BROKER_IP_HELP))
+}

@@ -1,0 +1,27 @@
+//! Controller mode and DLedger enabled together.
+
+use super::{Check, Rule, Suppression, dledger_message_loss, raft_group_size, raft_id};
+use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, may_be_at_least};
+use crate::diagnostic::{Code, Severity};
+
+pub(crate) const CODE: Code = Code { number: 411, name: "modes-exclude" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Setting(&BOTH_MODES)],
+    suppresses: &[
+        Suppression::InFile(dledger_message_loss::CODE),
+        Suppression::InFile(raft_group_size::CODE),
+        Suppression::InFile(raft_id::CODE),
+    ],
+};
+
+const BOTH_MODES: HarmfulSetting = HarmfulSetting {
+    line: "enableControllerMode=true",
+    applies: |file| may_be_at_least(file, V5) && file.is_on("enableDLegerCommitLog"),
+    severity: Severity::Error,
+    code: CODE,
+    message: "the broker ends when it starts: `enableControllerMode` and `enableDLegerCommitLog` exclude each other",
+    help: "take one of them out",
+};

@@ -1,0 +1,294 @@
+//! A name server list that is missing, malformed or incomplete, or has an address that reaches no name server.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, Rule, Server, Settings};
+use crate::analysis::discovery::{Nodes, Service, Workload};
+use crate::analysis::lint::settings::{Completeness, is_unexpanded};
+use crate::analysis::lint::shared::hosts::{DnsName, Problem, is_loopback, is_placeholder, pod_name_problem};
+use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
+use crate::cluster::Role;
+use crate::diagnostic::source::Location;
+use crate::diagnostic::{Code, Diagnostic, Sentence, Severity, say};
+use crate::k8s::view::Container;
+use crate::rocketmq::ports;
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 203, name: "name-server-address" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Server(NAME_SERVER_CLIENTS, check_missing_list),
+        Check::Server(NAME_SERVER_CLIENTS, check_list),
+        Check::Global(check_unattached_files),
+        Check::Workload(check_operator_list),
+    ],
+    suppresses: &[],
+};
+
+fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let names = server.environment.variables.iter().map(|variable| variable.name.as_str());
+    let mut texts = server.environment.texts().map(|text| text.as_str()).chain(names);
+    let is_named = texts.any(|text| text.to_ascii_lowercase().contains("namesrv"));
+    // If YAML folded the config into one line, the list is part of another value. `config-line` reports that.
+    let is_folded = server.settings.entries.iter().any(|entry| entry.value.contains("namesrvAddr="));
+    if is_named
+        || is_folded
+        || server.environment.has_more
+        || server.has_custom_scripts()
+        || name_server_list(server).is_some()
+    {
+        return None;
+    }
+    // A broker can also fetch the list from an address server, and the operator configures its own dashboard.
+    let message = match server.role {
+        Role::Broker
+            if server.program().is_some()
+                && matches!(server.settings.completeness, Completeness::Complete | Completeness::PerPod)
+                && !server.settings.is_on("fetchNamesrvAddrByAddressServer") =>
+        {
+            "no client finds this broker: it is told no name server"
+        }
+        Role::Console
+            if !context.has_in_pod(server, Role::NameServer)
+                && server.container.mounts.is_empty()
+                && !server.container.start.has_command
+                && !server.is_operator_console() =>
+        {
+            "the dashboard finds no name server: without an address it asks its own Pod"
+        }
+        _ => return None,
+    };
+    let help = "add the variable `NAMESRV_ADDR` with `HOST:9876` of each name server, and `;` between them";
+    Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
+}
+
+fn check_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let NameServerList { list, location } = name_server_list(server)?;
+    let address_problems = || {
+        addresses(&list).filter(|address| !is_unexpanded(address)).find_map(|address| {
+            let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
+            address_problem(context, server, host, port.parse().unwrap_or(ports::NAME_SERVER))
+        })
+    };
+    Some(finding(
+        syntax_problem(server.role, &list)
+            .or_else(address_problems)
+            .or_else(|| incomplete_list_problem(context, server, &list))?,
+        location,
+    ))
+}
+
+fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let check = |file: &Settings| {
+        let list = &file.get("namesrvAddr")?.value;
+        Some(finding(syntax_problem(file.role, list)?, list.location))
+    };
+    findings.extend(context.unattached_files().filter_map(check));
+}
+
+fn check_operator_list(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
+    let (operated, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
+    let (severity, message, help) = syntax_problem(operated.role, list.as_str()?)?;
+    Some(Diagnostic::new(severity, CODE, message).at(list.location).help(help))
+}
+
+fn error(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Problem {
+    (Severity::Error, message.into(), help.into())
+}
+
+fn finding((severity, message, help): Problem, location: Option<Location>) -> Diagnostic {
+    Diagnostic::new(severity, CODE, message).at(location).help(help)
+}
+
+fn addresses(list: &str) -> impl Iterator<Item = &str> {
+    list.split(';').map(str::trim).filter(|address| !address.is_empty())
+}
+
+fn syntax_problem(role: Role, list: &str) -> Option<Problem> {
+    let (list, help) = (list.trim(), "write `HOST:9876` for each, with `;` between them");
+    if list.contains('$') {
+        return None;
+    }
+    if list.contains(',') && role != Role::Console {
+        return Some(error(
+            say!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", list),
+            help,
+        ));
+    }
+    if list.contains("://") || list.starts_with(['"', '\'']) {
+        return Some(error(
+            "the list of name servers contains a URL scheme or quotes, so no name server is reached",
+            help,
+        ));
+    }
+    let mut seen = BTreeSet::new();
+    list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(|address| {
+        match address.rsplit_once(':') {
+            _ if is_placeholder(address.split(':').next()?) => {
+                Some(error(say!("no name server is found: `{}` is no address", address), help))
+            }
+            None if role == Role::Broker => {
+                Some(error(say!("the broker ends when it starts: `{}` has no port", address), help))
+            }
+            _ if !seen.insert(address) => Some((
+                Severity::Warning,
+                say!("`{}` stands twice in the list of name servers", address),
+                "name each name server once".into(),
+            )),
+            _ => None,
+        }
+    })
+}
+
+/// Detects a broker that lists some Pods of a name server StatefulSet, but not all.
+fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list: &str) -> Option<Problem> {
+    let name = |address| DnsName::parse(context, server.namespace(), str::rsplit_once(address, ':')?.0);
+    let names: Vec<DnsName<'_>> = addresses(list).map(name).collect::<Option<_>>()?;
+    if !server.is_broker() {
+        return None;
+    }
+    let first = names.first()?;
+    let stateful_set = context.stateful_set(first.namespace, first.pod?.rsplit_once('-')?.0)?;
+    let ordinal = |name: &DnsName<'_>| stateful_set.ordinal(name.pod?).filter(|_| name.namespace == first.namespace);
+    let listed: BTreeSet<u32> = names.iter().map(ordinal).collect::<Option<_>>()?;
+    partial_registration_problem(u32::try_from(listed.len()).ok()?, stateful_set.count())
+}
+
+fn partial_registration_problem(listed: u32, count: u32) -> Option<Problem> {
+    let message = say!(
+        "the broker is known to {} of {} name servers only, and clients that ask another find nothing",
+        listed,
+        count
+    );
+    (listed < count).then(|| error(message, "list each name server by its own name, with `;` between them"))
+}
+
+fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &str, port: u16) -> Option<Problem> {
+    if is_loopback(host) {
+        // With the host network, the loopback address reaches a name server on the same node.
+        let name_servers = context.in_namespace(server.namespace(), Role::NameServer);
+        let may_share_node = |other: &&Server<'_>| {
+            other.workload.nodes == Nodes::Chosen
+                || other.workload.affinity.is_some()
+                || server.workload.affinity.is_some()
+        };
+        let is_on_node =
+            server.workload.is_on_host_network && (name_servers.is_empty() || name_servers.iter().any(may_share_node));
+        let is_local = context.has_in_pod(server, Role::NameServer) || is_on_node;
+        let message = say!("no name server answers at `{}`: none runs in this Pod", host);
+        return (!is_local).then(|| error(message, "write the name of the Service of the name servers"));
+    }
+    let name = DnsName::parse(context, server.namespace(), host)?;
+    if let Some((severity, reason, help)) = pod_name_problem(context, server, host) {
+        return Some((severity, say!("a name server is never reached: {}", reason), help));
+    }
+    let service = context.service(name.namespace, name.service);
+    let selects_name_server =
+        |service: &&Service| context.backends(service).any(|other| other.role == Role::NameServer);
+    match service.filter(selects_name_server) {
+        Some(service) => service_problem(context, server, &name, service, port),
+        None => missing_service_problem(context, server, &name, host),
+    }
+}
+
+/// Checks a name whose Service selects name servers.
+fn service_problem(
+    context: &LintContext<'_>,
+    server: &Server<'_>,
+    name: &DnsName<'_>,
+    service: &Service,
+    port: u16,
+) -> Option<Problem> {
+    if !service.is_headless && name.pod.is_none() && !service.ports.iter().any(|service_port| service_port.port == port)
+    {
+        return Some(error(
+            say!("the Service `{}` has no port {}", service.identity.name, port),
+            "write the port of the Service behind its name",
+        ));
+    }
+    let (name_servers, others): (Vec<_>, Vec<_>) =
+        context.backends(service).partition(|other| context.has_in_pod(other, Role::NameServer));
+    if let Some(other) = others.first()
+        && service.is_headless
+        && name.pod.is_none()
+    {
+        let message = say!(
+            "some questions find no name server: `{}` also leads to Pods of {}",
+            service.identity.name,
+            other.workload.identity
+        );
+        return Some(error(message, "select by a label that only one of them has"));
+    }
+    let selected =
+        name_servers.iter().filter(|other| other.role == Role::NameServer && service.ordinal(other.workload).is_none());
+    let count = selected.fold(0, |sum: u32, other| sum.saturating_add(other.workload.count()));
+    let needs_all_name_servers =
+        server.is_broker() && name.pod.is_none() && !server.settings.is_on("fetchNameSrvAddrByDnsLookup");
+    if !needs_all_name_servers {
+        return None;
+    }
+    partial_registration_problem(1, count)
+}
+
+/// Returns true for a name server of another cluster that `namesrv.join` lists.
+fn is_joined(server: &Server<'_>, host: &str) -> bool {
+    let variables = server.pod.init_containers().flat_map(Container::env);
+    let lists = variables.filter(|variable| variable.get("name").is_some_and(|name| name.as_str() == Some("JOINED")));
+    let mut addresses = lists.filter_map(|variable| variable.get("value")?.as_str()).flat_map(str::split_whitespace);
+    addresses.any(|address| address.rsplit_once(':').is_some_and(|(joined, _)| joined == host))
+}
+
+/// Checks a name that reaches none of the name servers in the input. If the input has none, they may be anywhere.
+fn missing_service_problem<'a>(
+    context: &LintContext<'a>,
+    server: &Server<'a>,
+    name: &DnsName<'_>,
+    host: &str,
+) -> Option<Problem> {
+    if is_joined(server, host) {
+        return None;
+    }
+    let (name_servers, named) =
+        (context.in_namespace(server.namespace(), Role::NameServer), context.service(name.namespace, name.service));
+    // Name servers in another namespace count only if the host has the name of their Service.
+    let namesake = context
+        .service(None, name.service)
+        .filter(|candidate| context.backends(candidate).any(|name_server| name_server.role == Role::NameServer));
+    let local = name_servers.iter().find(|name_server| {
+        name_server.namespace().is_none_or(|namespace| name.namespace.is_none_or(|requested| requested == namespace))
+    });
+    if let (Some(service), Some(_)) = (named, local) {
+        // A Service without a selector has manually managed endpoints.
+        if service.selector.is_empty() {
+            return None;
+        }
+        if context.backends(service).next().is_none() {
+            let message = say!("no name server answers at `{}`: the selector of this Service fits no Pod", host);
+            return Some(error(message, "repeat the labels of the Pods of the name servers there"));
+        }
+    }
+    let correct = namesake.or_else(|| context.inventory.services_of(local?.workload).next());
+    match (correct, local) {
+        (Some(correct), _) => Some(error(
+            say!("`{}` leads to no name server of these manifests", host),
+            say!("the Service of the name servers is `{}`", correct.identity),
+        )),
+        // The input may have no Services, but a StatefulSet still names its own.
+        (None, Some(name_server))
+            if name_server.workload.service_name.as_ref().is_some_and(|service| service.value == name.service)
+                && name_server.workload.count() > 1
+                && name.pod.is_none()
+                && server.is_broker() =>
+        {
+            partial_registration_problem(1, name_server.workload.count())
+        }
+        (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(error(
+            say!("no name server answers at `{}`: there is no Service of this name", host),
+            "add a Service in front of the name servers, and call it so",
+        )),
+        _ => None,
+    }
+}

@@ -1,0 +1,28 @@
+//! A single name server: while it restarts, clients cannot look up routes.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `broker/.../broker/out/BrokerOuterAPI.java`, lines 126-144: a broker registers at every listed
+//!   name server.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics};
+
+pub(crate) const CODE: Code = Code { number: 201, name: "name-server-single" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for replicas in model.name_servers.iter().filter(|replicas| ***replicas == 1) {
+        diagnostics.push(
+            replicas
+                .warning(CODE, "there is only one name server")
+                .note("while it restarts, new clients find no route, and running ones keep the routes that they know")
+                .help(model.road.sentence(
+                    "set `namesrv.replicas: 3`",
+                    "run three name servers, and list all of them in `namesrvAddr`",
+                )),
+        );
+    }
+}

@@ -1,0 +1,53 @@
+//! A server without a heap size: the default of the image ignores the container's memory limit.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::Variable;
+use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::memory::GIB;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 326, name: "no-heap" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVERS, check_heap_size)], suppresses: &[] };
+
+fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let environment = server.environment;
+    let is_custom_path = |text: &str| text.contains("/bin/mq") && !text.contains("/home/rocketmq/");
+    let is_official = server.container.is_copy() && !environment.words.iter().any(|arg| is_custom_path(arg));
+    // `overridden-option` reports a heap size that has no effect.
+    let may_set_heap = |variable: &Variable| match variable.name.as_str() {
+        "JAVA_OPT" | "JAVA_OPT_EXT" => {
+            variable.value.as_ref().is_none_or(|text| text.contains("-Xm") || text.contains('$'))
+        }
+        name => ["HEAP_OPTS", "MAX_HEAP_SIZE", "MAX_POSSIBLE_HEAP"].contains(&name),
+    };
+    let is_called = !server.container.start.entrypoint_words.is_empty()
+        || server.scripts.mention(&["mqnamesrv", "mqbroker", "mqproxy"]);
+    let is_started = server.is_started_by_script()
+        || (is_called
+            && !server.scripts.mention(&["java", "JAVA", "runbroker", "runserver"])
+            && (!server.has_custom_scripts() || server.scripts.started.is_some()));
+    let is_unset = server.container.memory.jvm.is_none()
+        && !environment.has_more
+        && !environment.variables.iter().any(may_set_heap);
+    // A container can run several servers. Report only the first.
+    let first = context.in_same_pod(server).find(|other| other.runs_in(server.container_spec))?;
+    if !is_official || !is_started || !is_unset || !std::ptr::eq(first, server) || server.scripts.mention(&["Xmx"]) {
+        return None;
+    }
+    let message = if server.settings.version.is_none_or(Version::has_fixed_heap) {
+        let default_gib = if server.is_broker() { 3 } else { 1 };
+        let limit = server.container.memory.resources.limits.get("memory")?.value.units();
+        if limit > default_gib * GIB {
+            return None;
+        }
+        say!("no heap size is set: this image uses {} GiB, and the memory limit is {} MiB", default_gib, limit >> 20)
+    } else {
+        "no heap is set: this image takes up to half of the memory of its node, whatever its container may have".into()
+    };
+    let help =
+        "add the variable `JAVA_OPT_EXT` with `-Xms` and `-Xmx`, for a broker with `-XX:MaxDirectMemorySize` too";
+    Some(Diagnostic::warning(CODE, message).at(server.container_spec.get("image")?.location).help(help))
+}

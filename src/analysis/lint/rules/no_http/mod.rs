@@ -1,0 +1,33 @@
+//! An Ingress in front of a broker or name server.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::Program;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 518, name: "no-http" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(&[Role::NameServer, Role::Broker], check_ingress)],
+    suppresses: &[],
+};
+
+/// An Ingress forwards only HTTP, which only proxies and dashboards serve.
+fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let is_only_container =
+        context.in_same_pod(server).all(|other| other.role == server.role) && server.pod.containers().len() == 1;
+    let may_serve_http = server.program().is_some_and(Program::is_broker_with_proxy)
+        || server.container.ports.iter().any(|(_, port)| port.value == 8080);
+    if !is_only_container || may_serve_http {
+        return None;
+    }
+    let service = context.inventory.ingress_to(server.workload)?;
+    let message = say!("no client gets through: an Ingress speaks HTTP, and the {} does not", server.role.word());
+    Some(
+        service
+            .error(CODE, message)
+            .help("use a Service of type `LoadBalancer` or `NodePort`, and see `rmq addresses`"),
+    )
+}

@@ -1,0 +1,122 @@
+//! A probe, container port or Service that targets a port on which no process listens.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::{Service, ServicePort, TargetPort};
+use crate::analysis::lint::shared::ports::{is_listening, pod_ports, probe_failure_effect};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, Sentence, say};
+use crate::k8s::view::Container;
+use crate::rocketmq::ports;
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 516, name: "nobody-listens" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Probe(check_probe),
+        Check::Server(&[Role::NameServer, Role::Broker, Role::Console], check_container_ports),
+        Check::Port(check_service_port),
+    ],
+    suppresses: &[],
+};
+
+pub(super) fn check_probe(
+    context: &LintContext<'_>,
+    server: &Server<'_>,
+    name: &str,
+    probe: &Node,
+) -> Option<Diagnostic> {
+    let port = ["tcpSocket", "httpGet"].iter().find_map(|kind| probe.get(kind)?.get("port"))?;
+    let port_text = port.as_word()?;
+    let (message, help) = match server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) {
+        None if has_named_port(server, &port_text) => return None,
+        None => (
+            say!("{}: no port of it is called `{}`", probe_failure_effect(name), port_text),
+            "write the number of the port".into(),
+        ),
+        Some(number) if !is_listening(context, server, number)? => (
+            say!("{}: nobody listens at port {}", probe_failure_effect(name), number),
+            listening_ports_help(context, server),
+        ),
+        // Servers use HTTP only for metrics.
+        Some(number)
+            if probe.get("httpGet").is_some() && server.role != Role::Console && !is_metrics_port(server, number) =>
+        {
+            (
+                say!("the probe fails for ever: nobody speaks HTTP at port {}", number),
+                "write `tcpSocket` in place of `httpGet`".into(),
+            )
+        }
+        Some(_) => return None,
+    };
+    Some(Diagnostic::error(CODE, message).at(port.location).help(help))
+}
+
+/// `containerPort` is only informational, so this reports a container only if all its declared ports are wrong.
+fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (open, (_, first)) = (pod_ports(context, server)?, server.container.ports.first()?);
+    let targets_port =
+        |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first.value));
+    let is_reported_at_service =
+        context.inventory.services_of(server.workload).any(|service| !service.is_headless && targets_port(service));
+    let message = say!("whoever trusts this port is refused: nobody listens at port {}", first.value);
+    (!is_reported_at_service && server.container.ports.iter().all(|(_, port)| !open.contains(port)))
+        .then(|| first.warning(CODE, message).help(listening_ports_help(context, server)))
+}
+
+/// Skips headless Services, whose ports are only informational.
+fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
+    if service.is_headless {
+        return None;
+    }
+    let first = context.backends(service).next()?;
+    let (message, help) = match &port.target {
+        TargetPort::Name(name) if !context.backends(service).any(|server| has_named_port(server, name)) => (
+            say!(
+                "every connection to port {} is refused: no port of {} is called `{}`",
+                port.port,
+                first.workload.identity,
+                name
+            ),
+            "write the number of the port".into(),
+        ),
+        _ if context.backends(service).all(|server| {
+            server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(false)
+        }) =>
+        {
+            (
+                say!(
+                    "every connection to port {} is refused: nobody listens at port {} of the Pod",
+                    port.port,
+                    first.target_port(port)?
+                ),
+                listening_ports_help(context, first),
+            )
+        }
+        _ => return None,
+    };
+    let field = if port.target == TargetPort::Number(port.port) && port.node_port.is_some() {
+        "nodePort"
+    } else {
+        "targetPort"
+    };
+    Some(Diagnostic::error(CODE, message).at(context.port_location(service, port, field)).help(help))
+}
+
+fn has_named_port(server: &Server<'_>, name: &str) -> bool {
+    let ports = server.pod.containers().flat_map(Container::ports);
+    ports.filter_map(|port| port.get("name")?.as_str()).any(|port_name| port_name == name)
+}
+
+fn listening_ports_help(context: &LintContext<'_>, server: &Server<'_>) -> Sentence {
+    match pod_ports(context, server) {
+        Some(open) => say!("it listens at {}", open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ")),
+        None => "write the port on which its server listens".into(),
+    }
+}
+
+fn is_metrics_port(server: &Server<'_>, port: u16) -> bool {
+    server.settings.number("metricsPromExporterPort").unwrap_or(ports::METRICS.into()) == u32::from(port)
+}

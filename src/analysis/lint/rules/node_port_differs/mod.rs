@@ -1,0 +1,39 @@
+//! A Service that exposes a broker on another port than the `listenPort` that the broker advertises.
+
+use super::{LintContext, Rule};
+use crate::analysis::discovery::{Service, ServicePort};
+use crate::diagnostic::{Code, Diagnostic, Sentence, say};
+
+pub(crate) const CODE: Code = Code { number: 512, name: "node-port-differs" };
+
+pub(super) const RULE: Rule = Rule { code: CODE, model: None, manifests: &[], suppresses: &[] };
+
+/// Called by `inside-address` for an exposed Service, unless the advertised address is already unreachable.
+pub(super) fn check_exposed_port(
+    context: &LintContext<'_>,
+    service: &Service,
+    port: &ServicePort,
+    listen_port: u16,
+) -> Option<Diagnostic> {
+    let is_node_port = service.door()?.as_str() == "NodePort";
+    let node_port = port.node_port.as_ref().map(|port| port.value);
+    let exposed = if is_node_port { node_port } else { Some(port.port) };
+    // A LoadBalancer Service has node ports too.
+    if exposed == Some(listen_port) || node_port == Some(listen_port) {
+        return None;
+    }
+    let exposed: Sentence =
+        exposed.map_or_else(|| "one that Kubernetes chooses".into(), |port| port.to_string().into());
+    let message = if is_node_port {
+        say!("no client outside reaches the broker: they are told port {}, and the nodes open {}", listen_port, exposed)
+    } else {
+        say!(
+            "no client outside reaches the broker: they are told port {}, and this Service opens {}",
+            listen_port,
+            exposed
+        )
+    };
+    let location = context.port_location(service, port, if is_node_port { "nodePort" } else { "port" });
+    let help = "set `listenPort`, `port`, `targetPort` and `nodePort` to one number";
+    Some(Diagnostic::error(CODE, message).at(location).help(help))
+}

@@ -1,0 +1,37 @@
+//! Node ports that need a non-default `--service-node-port-range` on kube-apiserver.
+//!
+//! Sources:
+//! - Kubernetes documentation, "kube-apiserver" (flag `--service-node-port-range`).
+
+use super::{ModelCheck, Rule};
+use crate::cluster::node_ports::needs_other_range;
+use crate::cluster::{Cluster, DEFAULT_NODE_PORT_RANGE};
+use crate::diagnostic::{Code, Diagnostics, say};
+use crate::k8s::PortRange;
+
+pub(crate) const CODE: Code = Code { number: 506, name: "node-port-range-changed" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "the range of the API server stands in no manifest")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let range = &cluster.external.node_port_range;
+    let PortRange { first, last } = DEFAULT_NODE_PORT_RANGE;
+    if needs_other_range(cluster) {
+        diagnostics.push(
+            range
+                .info(
+                    CODE,
+                    say!("kube-apiserver must run with --service-node-port-range={}-{}", range.first, range.last),
+                )
+                .note(say!("with its default range {}-{} it refuses Services with other node ports", first, last))
+                .help(
+                    "change the flag on every control plane node first, or choose node ports inside the default range",
+                ),
+        );
+    }
+}

@@ -1,0 +1,190 @@
+//! An object that the API server rejects: for its name, namespace, kind, ports, mounts or field types.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::Service;
+use crate::analysis::discovery::volume::Mount;
+use crate::analysis::lint::settings::is_unexpanded;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::k8s::schema;
+use crate::k8s::view::WorkloadKind;
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 124, name: "object-refused" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Global(check_metadata),
+        Check::Server(Role::ALL, check_container_name),
+        Check::Global(check_fields),
+        Check::Mount(Role::ALL, check_mount),
+        Check::Server(Role::ALL, check_port_names),
+        Check::Service(check_service),
+    ],
+    suppresses: &[],
+};
+
+const DNS_LABEL_HELP: &str = "use at most 63 lower-case letters, digits and `-`, with a letter or digit at both ends";
+
+const DNS_SUBDOMAIN_HELP: &str =
+    "use at most 253 lower-case letters, digits, `-` and `.`, with a letter or digit at both ends";
+
+fn check_metadata(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let unmounted = context
+        .unmounted
+        .iter()
+        .filter(|unmounted_map| !unmounted_map.files.is_empty())
+        .map(|unmounted_map| &unmounted_map.map);
+    let mut paths = BTreeSet::new();
+    paths.extend(context.inventory.config_maps.iter().chain(unmounted).map(|map| &map.place));
+    paths.extend(context.inventory.workloads.iter().map(|workload| &workload.place));
+    paths.extend(context.services().map(|service| &service.place));
+    for object in paths.into_iter().filter_map(|path| context.object(path)) {
+        findings.extend([check_kind(object), check_object_name(object), check_namespace(object)].into_iter().flatten());
+    }
+}
+
+fn check_kind(object: &Node) -> Option<Diagnostic> {
+    // The synthetic ConfigMap for config files on disk has no location.
+    object.location?;
+    if !object.get("kind").and_then(Node::as_str).is_none_or(str::is_empty) {
+        return None;
+    }
+    let help = match object.get("data") {
+        Some(_) => "start the object with `apiVersion: v1` and `kind: ConfigMap`",
+        None => "add the `kind` of the object, such as `kind: StatefulSet`",
+    };
+    let first = object.as_mapping()?.iter().next()?.key_location;
+    Some(Diagnostic::error(CODE, "the API server rejects this object: it has no `kind`").at(first).help(help))
+}
+
+fn check_object_name(object: &Node) -> Option<Diagnostic> {
+    let (name, message) =
+        (object.get("metadata")?.get("name")?, "the API server rejects this object: its name is invalid");
+    if object.get("kind").and_then(Node::as_str) == Some("Service") {
+        check_name(name, is_dns_label, message, DNS_LABEL_HELP)
+    } else {
+        check_name(
+            name,
+            |text| text.len() <= 253 && text.split('.').all(has_dns_label_syntax),
+            message,
+            DNS_SUBDOMAIN_HELP,
+        )
+    }
+}
+
+fn check_namespace(object: &Node) -> Option<Diagnostic> {
+    let message = "the API server rejects this object: its namespace is invalid";
+    check_name(object.get("metadata")?.get("namespace")?, is_dns_label, message, DNS_LABEL_HELP)
+}
+
+fn check_container_name(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let message = "the API server rejects this object: the name of the container is invalid";
+    check_name(server.container_spec.get("name")?, is_dns_label, message, DNS_LABEL_HELP)
+}
+
+fn check_name(
+    node: &Node,
+    is_valid: fn(&str) -> bool,
+    message: &'static str,
+    help: &'static str,
+) -> Option<Diagnostic> {
+    let text = node.as_str().filter(|text| !text.is_empty() && !is_valid(text) && !is_placeholder(text))?;
+    // A name in capitals only, such as `NAMESPACE`, is probably replaced before the object is applied.
+    if !text.bytes().any(|byte| !byte.is_ascii_uppercase() && !b"_-".contains(&byte)) {
+        return None;
+    }
+    Some(Diagnostic::error(CODE, message).at(node.location).help(help))
+}
+
+/// Older versions of `helm template` print `RELEASE-NAME` if they are given no release name.
+fn is_placeholder(text: &str) -> bool {
+    !text.contains(char::is_control) && (is_unexpanded(text) || text.contains("RELEASE-NAME") || text.contains("__"))
+}
+
+fn is_dns_label(text: &str) -> bool {
+    text.len() <= 63 && has_dns_label_syntax(text)
+}
+
+fn has_dns_label_syntax(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')
+}
+
+/// Validates objects against the Kubernetes schema. These findings have the input codes of `diagnostic::code`.
+fn check_fields(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect();
+    let ingresses = context
+        .inventory
+        .ingresses
+        .iter()
+        .filter(|ingress| ingress.services.iter().any(|name| names.contains(name.as_str())));
+    let paths = (context.inventory.workloads.iter().map(|workload| &workload.place))
+        .chain(context.services().map(|service| &service.place))
+        .chain(context.inventory.config_maps.iter().map(|map| &map.place))
+        .chain(ingresses.map(|ingress| &ingress.place));
+    for object in paths.filter_map(|path| context.object(path)) {
+        findings.extend(schema::check(object).iter().cloned());
+    }
+}
+
+fn check_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    // `check_fields` reports a misplaced `volumes` field.
+    let is_misplaced = server.container_spec.get("volumes").is_some()
+        || server
+            .object
+            .get("spec")
+            .is_some_and(|spec| spec.get("volumes").is_some() && !server.is_kind(WorkloadKind::Pod));
+    let message = say!("Kubernetes makes no Pod of this: it has no volume `{}`", mount.volume);
+    (server.volume(mount).is_none() && !is_misplaced && server.pod.get("volumeClaimTemplates").is_none()).then(|| {
+        Diagnostic::error(CODE, message)
+            .at(mount.location)
+            .help("add it under `volumes`, or write the name of one that is there")
+    })
+}
+
+fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let is_name = |name: &str| {
+        name.len() <= 15 && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
+    };
+    let name = server
+        .container_spec
+        .ports()
+        .iter()
+        .filter_map(|port| port.get("name"))
+        .find(|name| name.as_str().is_some_and(|name| !is_name(name)))?;
+    let message = "Kubernetes makes no Pod of this: the name of a port has up to 15 lower-case letters, digits and `-`";
+    Some(Diagnostic::error(CODE, message).at(name.location).help("choose another one"))
+}
+
+fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
+    let mut names = BTreeSet::new();
+    let unnamed = service
+        .ports
+        .iter()
+        .find(|port| service.ports.len() > 1 && port.name.as_ref().is_none_or(|name| !names.insert(name)));
+    let node_port = service.ports.iter().find_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
+    let (message, location, help) = match (unnamed, node_port) {
+        (Some(port), _) => (
+            "Kubernetes refuses this Service: each of several ports needs a name of its own",
+            context.port_location(service, port, "name"),
+            "give each port another `name`",
+        ),
+        (_, Some(port)) if service.kind.as_str() == "ClusterIP" => (
+            "Kubernetes refuses this Service: it has a node port, but not the type for it",
+            port.location,
+            "set `type: NodePort`",
+        ),
+        _ if service.is_outside() && service.is_headless => (
+            "Kubernetes refuses this Service: a headless one cannot be opened to the outside",
+            service.kind.location,
+            "take `clusterIP: None` out",
+        ),
+        _ => return None,
+    };
+    Some(Diagnostic::error(CODE, message).at(location).help(help))
+}

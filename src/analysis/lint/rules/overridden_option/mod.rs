@@ -1,0 +1,30 @@
+//! A heap size in `JAVA_OPT`, which RocketMQ's start script overrides.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::lint::shared::SERVERS;
+use crate::diagnostic::{Code, Diagnostic};
+
+pub(crate) const CODE: Code = Code { number: 324, name: "overridden-option" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Server(SERVERS, check_java_opt)], suppresses: &[] };
+
+/// The scripts append their own heap options to `JAVA_OPT`, and the last option wins.
+fn check_java_opt(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let with_heap = |name| {
+        server
+            .environment
+            .get(name)
+            .filter(|variable| variable.text().contains("-Xmx") || variable.text().contains("-Xms"))
+    };
+    if with_heap("JAVA_OPT_EXT").is_some() || !server.is_started_by_script() {
+        return None;
+    }
+    let variable = with_heap("JAVA_OPT")?;
+    let message = "this heap does not count: the script of RocketMQ sets its own behind it";
+    Some(
+        Diagnostic::warning(CODE, message)
+            .at(variable.location)
+            .help("name the variable `JAVA_OPT_EXT`, which comes last"),
+    )
+}

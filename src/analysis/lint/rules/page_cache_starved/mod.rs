@@ -1,0 +1,37 @@
+//! A broker whose memory limit leaves no room for the page cache, so it reads every message from disk.
+//!
+//! Sources:
+//! - Kubernetes documentation, "Resource Management for Pods and Containers".
+
+use super::{ModelCheck, Rule};
+use crate::analysis::lint::shared::memory::{expected_usage, format_mebibytes, limit};
+use crate::cluster::Role;
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics, say};
+
+pub(crate) const CODE: Code = Code { number: 307, name: "page-cache-starved" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for container in model.containers.iter().filter(|container| container.role == Role::Broker) {
+        let Some((limit, jvm)) = limit(&container.memory.resources).zip(container.memory.jvm.as_ref()) else {
+            continue;
+        };
+        let required = expected_usage(jvm);
+        if *limit < required || *limit - required >= *limit / 5 {
+            continue;
+        }
+        let message = model.road.sentence(
+            say!("the memory limit of `{}` leaves little room for the page cache", container.name),
+            "the memory limit of the broker leaves little room for the page cache",
+        );
+        diagnostics.push(
+            limit
+                .warning(CODE, message)
+                .note(say!("Java takes {} of {}; messages are read and written through the page cache, which counts against the same limit", format_mebibytes(required), format_mebibytes(*limit)))
+                .help(say!("set `{}` to {} or more", limit.field, format_mebibytes(required / 4 * 5))),
+        );
+    }
+}

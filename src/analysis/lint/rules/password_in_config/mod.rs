@@ -1,0 +1,96 @@
+//! A plain-text password in a `ConfigMap`.
+//!
+//! Sources:
+//! - Kubernetes documentation, "ConfigMaps": they are not meant for confidential data.
+
+use super::{Check, LintContext, ModelCheck, Rule};
+use crate::analysis::discovery::is_rendered;
+use crate::analysis::lint::kind::{SECRET_KEY_VARIABLE, is_accounts_file};
+use crate::analysis::lint::settings::is_unexpanded;
+use crate::cluster::model::{Model, Road};
+use crate::cluster::{Cluster, ConfigEntry, Role};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::values::schema::without_secrets;
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 702, name: "password-in-config" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Both(check_model, check_unchecked_config)),
+    manifests: &[Check::Global(check_config_maps)],
+    suppresses: &[],
+};
+
+/// The keys that `acl.enabled` makes unnecessary.
+const ACL_KEYS: [&str; 2] = ["initAuthenticationUser", "innerClientAuthenticationCredentials"];
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let config = model.brokers.iter().filter_map(|brokers| brokers.config.as_ref().ok()).flatten();
+    config.filter_map(|entry| check_entry(model.road, entry)).for_each(|finding| diagnostics.push(finding));
+}
+
+fn check_unchecked_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let config = cluster.brokers.config_unchecked.iter();
+    config.filter_map(|entry| check_entry(Road::Values, entry)).for_each(|finding| diagnostics.push(finding));
+}
+
+/// Reports a config line that contains a password.
+///
+/// **Invariant:** the finding never contains the value.
+fn check_entry(road: Road, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let key = entry.key.escape_debug();
+    let help = match road {
+        Road::Manifests => "keep the whole file in a Secret, and mount that instead of the ConfigMap",
+        Road::Values if ACL_KEYS.contains(&entry.key.as_str()) => {
+            "take it out, and set `acl.enabled: true` and `acl.adminSecret`: the password then comes from a Secret"
+        }
+        Road::Values => {
+            "write this line into the key `broker.conf` of a Secret, and set `broker.configSecret` to its name"
+        }
+    };
+    is_secret(&entry.key, &entry.value).then(|| {
+        entry
+            .key
+            .warning(CODE, say!("`{}` holds a password in plain text", key))
+            .note("it lies in a ConfigMap, which more people may read than Secrets, and in Git if the manifests do")
+            .help(help)
+    })
+}
+
+/// Returns true if `rmq` would redact this value in its output.
+fn is_secret(key: &str, value: &str) -> bool {
+    let node = Node::generated(value);
+    let is_switch = ["true", "false", ""].iter().any(|literal| value.trim().eq_ignore_ascii_case(literal));
+    !is_switch && without_secrets(key, &node).value != node.value
+}
+
+fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let has_secret_key = |text: &str| {
+        let mut values = text.lines().filter_map(|line| {
+            line.trim_start_matches([' ', '-']).trim_start_matches("rocketmq.config.").strip_prefix("secretKey")
+        });
+        values.any(|value| !value.trim_matches([' ', ':', '=', '"', '\'', '\r']).is_empty() && !is_unexpanded(value))
+    };
+    let mounted = context.inventory.config_maps.iter().flat_map(|map| {
+        // In the `users.yml` that `rmq` renders, each `secretKey` is a reference to a Secret.
+        let has_references = context.object(&map.place).is_some_and(is_rendered);
+        map.entries.iter().filter(move |file| !(has_references && file.key == "users.yml"))
+    });
+    let unmounted = context
+        .unmounted
+        .iter()
+        .flat_map(|config_map| &config_map.map.entries)
+        .filter(|file| file.key == SECRET_KEY_VARIABLE || is_accounts_file(&file.text));
+    for file in mounted.chain(unmounted) {
+        let is_login = file.key == "users.properties" && file.settings().iter().any(|user| !is_unexpanded(&user.value));
+        if is_login || has_secret_key(&file.text) || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty()) {
+            let message = say!("`{}` holds a password in plain text", file.key);
+            findings.push(file.text.warning(CODE, message).help("keep it in a Secret, and take it from there"));
+        }
+    }
+    let proxies = context.with_role(Role::Proxy).map(|server| &server.settings);
+    let lines =
+        proxies.chain(context.unmounted.iter().flat_map(|config_map| &config_map.files)).flat_map(|file| file.iter());
+    findings.extend(lines.filter_map(|entry| check_entry(Road::Manifests, entry)));
+}

@@ -1,0 +1,73 @@
+//! A Raft peer list that does not match the replicas of the group.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `store/.../dledger/DLedgerCommitLog.java`, line 97: how the id is read.
+//! - apache/rocketmq#3840, a replica that its peers do not know.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::model::{Group, Member, Model, Road};
+use crate::diagnostic::{Code, Diagnostics, Sentence, Severity, say};
+
+pub(crate) const CODE: Code = Code { number: 402, name: "peers-mismatch" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for Group { label, members, peers, repeated, .. } in &model.groups {
+        let Some(peers) = peers.as_ref().filter(|_| !members.is_empty() && repeated.is_none()) else { continue };
+        if model.road == Road::Manifests && lists_additional_peers(peers, members) {
+            continue;
+        }
+        let Some((severity, problem)) = list_problem(peers, members) else { continue };
+        diagnostics.push(
+            peers
+                .finding(severity, CODE, say!("the peers of {} do not fit its members: {}", label, problem))
+                .note("every member starts with the same list and finds itself in it by its id")
+                .help(model.road.sentence(
+                    "take `peers` out: the names of the Pods are worked out",
+                    "list each member once in `dLegerPeers`, by its `dLegerSelfId`",
+                )),
+        );
+    }
+}
+
+/// Returns true if the list names all replicas and more. The manifests of the others may be in another file.
+fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
+    let ids: Vec<&str> = peers.split(';').filter_map(|peer| Some(peer.trim().split_once('-')?.0)).collect();
+    ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
+}
+
+fn list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Sentence)> {
+    let peers: Vec<&str> = peers.split(';').map(str::trim).collect();
+    if peers.len() != members.len() {
+        return Some((Severity::Error, say!("expected {} peers, found {}", members.len(), peers.len())));
+    }
+    members.iter().find_map(|member| {
+        let listed = peers.iter().find_map(|peer| peer.strip_prefix(&member.id)?.strip_prefix('-'));
+        match listed.and_then(|address| address.rsplit_once(':')) {
+            Some((host, port)) => address_problem(member, host, port),
+            None => Some((Severity::Error, say!("none of them is `{}-HOST:PORT`", member.id))),
+        }
+    })
+}
+
+/// Returns why the peers cannot reach `member` at `host:port`.
+fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity, Sentence)> {
+    let (actual_host, actual_port) = member.address.as_ref().ok()?;
+    if port.parse() != Ok(*actual_port) {
+        return Some((
+            Severity::Error,
+            say!("`{}` is to listen on {}, but {} is opened", member.id, port, actual_port),
+        ));
+    }
+    let pod = actual_host.split('.').next().unwrap_or_default();
+    let is_match = host.contains('.')
+        && actual_host.strip_prefix(host).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
+    match host {
+        _ if is_match => None,
+        // A Service with the name of the Pod exposes only the client ports.
+        _ if host == pod => Some((Severity::Error, say!("no Service `{}` opens port {}", host, port))),
+        _ => Some((Severity::Warning, say!("nothing that `rmq` renders leads `{}` to `{}`", host, pod))),
+    }
+}

@@ -1,0 +1,10 @@
+//! A `NetworkPolicy` that blocks DNS, a connection between components, or a client port.
+//!
+//! The check needs the connectivity analysis, so it runs in `pipeline::lint`.
+
+use super::Rule;
+use crate::diagnostic::Code;
+
+pub(crate) const CODE: Code = Code { number: 520, name: "policy-blocks-port" };
+
+pub(super) const RULE: Rule = Rule { code: CODE, model: None, manifests: &[], suppresses: &[] };

@@ -1,0 +1,168 @@
+//! Two Services with the same node port, or two listeners on the same port in one Pod.
+//!
+//! Sources:
+//! - Kubernetes documentation, "Service" (type NodePort).
+//! - RocketMQ 4.9.3, `broker/.../broker/BrokerController.java`, lines 274-276: the second port of a broker.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Check, LintContext, ModelCheck, Rule, node_port_out_of_range};
+use crate::analysis::discovery::{Place, Service, ServicePort, is_rendered};
+use crate::cluster::node_ports::{LEAST_STEP, NodePort, node_ports, other_ports_of_pod};
+use crate::cluster::{Cluster, Fact, Metrics};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, say};
+use crate::rocketmq::ports;
+
+pub(crate) const CODE: Code = Code { number: 504, name: "port-clash" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "the API server refuses the second Service itself")),
+    manifests: &[Check::Global(check_services)],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    check_node_ports(cluster, diagnostics);
+    check_broker_ports(cluster, diagnostics);
+    check_name_server_port(cluster, diagnostics);
+    check_metrics_port(cluster, diagnostics);
+}
+
+fn check_node_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let mut owners: BTreeMap<u32, NodePort> = BTreeMap::new();
+    for port in node_ports(cluster) {
+        let Some(other) = owners.get(&port.port.value) else {
+            owners.insert(port.port.value, port);
+            continue;
+        };
+        let (cause, help) = suggest_fix(cluster, other, &port);
+        diagnostics.push(
+            cause
+                .error(CODE, say!("`{}` and `{}` have the same node port {}", other.owner, port.owner, port.port.value))
+                .label(other.port.location, say!("the ports of `{}`", other.owner))
+                .note(allocation_note(other, &port))
+                .help(help),
+        );
+        return;
+    }
+}
+
+/// An embedded controller listens on its own port in the name server's Pod.
+fn check_name_server_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let port = &cluster.name_servers.port;
+    if cluster.has_embedded_controllers() && **port == ports::CONTROLLER {
+        diagnostics.push(
+            port.error(CODE, say!("the name server takes {} of the controller inside it", **port))
+                .help(say!("set `namesrv.port` to another port, such as {}", ports::NAME_SERVER)),
+        );
+    }
+}
+
+/// Proxies and controllers serve metrics in addition to their own ports.
+fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let port = &cluster.monitoring.port;
+    let proxy_ports = cluster.proxies.iter().flat_map(|proxies| [ports::PROXY_GRPC, *proxies.remoting_port]);
+    let controller_ports = cluster.controllers.iter().map(|_| ports::CONTROLLER);
+    let name_server_port = cluster.has_embedded_controllers().then_some(*cluster.name_servers.port);
+    let used = proxy_ports.map(|port| (port, "a proxy"));
+    let used = used.chain(controller_ports.chain(name_server_port).map(|port| (port, "a controller")));
+    if !matches!(cluster.metrics, Metrics::Brokers(_)) {
+        return;
+    }
+    if let Some((_, owner)) = used.into_iter().find(|(used, _)| *used == **port) {
+        diagnostics.push(
+            port.error(CODE, say!("the metrics of {} would take {}, its own port", owner, **port))
+                .help(say!("set `metrics.port` to another port, such as {}", ports::METRICS)),
+        );
+    }
+}
+
+/// A broker also listens on its port minus 2, the VIP channel.
+fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let first_port = &cluster.brokers.first_port;
+    let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
+    for (group, member) in members {
+        if member.port <= 2 {
+            diagnostics.push(
+                first_port
+                    .error(CODE, say!("there is no port two below {}, the port of `{}`", member.port, member.pod))
+                    .note("a broker also listens there, and stops at start when it cannot")
+                    .help("set `broker.port` to 1024 or more"),
+            );
+            return;
+        }
+        let is_broker_port = |port: u32| port == member.port || port.checked_add(2) == Some(member.port);
+        let Some((port, purpose)) = other_ports_of_pod(cluster, group).find(|(port, _)| is_broker_port(*port)) else {
+            continue;
+        };
+        diagnostics.push(
+            first_port
+                .error(CODE, say!("the broker in `{}` takes {} {} of its own Pod", member.pod, purpose, port))
+                .note(say!("a broker listens on its port, here {}, and on the port two below it", member.port))
+                .help("change `broker.port`"),
+        );
+        return;
+    }
+}
+
+fn allocation_note(first: &NodePort, second: &NodePort) -> Sentence {
+    if first.rule == second.rule {
+        return first.rule.clone();
+    }
+    say!("{}; {}", first.rule, second.rule)
+}
+
+/// Returns the field to change and the help: the step or stride if two brokers clash, otherwise one of the base ports.
+fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Sentence) {
+    let brokers = &cluster.brokers;
+    if first.port.field != second.port.field {
+        let help =
+            say!("change `{}` or `{}` so that the two rows of ports do not meet", first.port.field, second.port.field);
+        return (second.port.with(()), help);
+    }
+    if *brokers.replicas > 1 && *brokers.port_step < LEAST_STEP {
+        return (brokers.port_step.with(()), say!("set `broker.portStep: {}` or more", LEAST_STEP));
+    }
+    let help = "raise `broker.groupPortStride` so that a group has room for all its members";
+    (brokers.group_port_stride.with(()), help.into())
+}
+
+/// Reports one finding for each Service, with a label for each further port that is in use or out of range.
+fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let selecting: BTreeSet<&Place> = context.services().map(|service| &service.place).collect();
+    let is_relevant = |service: &&Service| {
+        let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
+        // Manifests that `rmq` rendered may need another port range. The checks of their values report that.
+        let is_rendered = context.object(&service.place).is_some_and(is_rendered);
+        !is_rendered && (selecting.contains(&service.place) || (has_port && !context.inventory.parts.is_empty()))
+    };
+    for service in context.inventory.services.iter().filter(is_relevant) {
+        let mut earlier = BTreeSet::new();
+        let mut problems =
+            service.ports.iter().filter_map(|port| check_service_port(context, service, port, &mut earlier));
+        let first = problems.next();
+        findings
+            .extend(first.map(|first| problems.fold(first, |first, next| first.label(next.location, "the same here"))));
+    }
+}
+
+/// `earlier` collects the node ports that precede `port` in its Service.
+fn check_service_port(
+    context: &LintContext<'_>,
+    service: &Service,
+    port: &ServicePort,
+    earlier: &mut BTreeSet<u16>,
+) -> Option<Diagnostic> {
+    // 0 lets Kubernetes allocate a port.
+    let number = port.node_port.as_ref().filter(|number| number.value > 0)?;
+    let is_duplicate = !earlier.insert(number.value);
+    if let Some(owner) =
+        context.inventory.node_ports.get(number).filter(|owner| is_duplicate || **owner != service.identity)
+    {
+        let message =
+            say!("Kubernetes refuses this Service: node port {} belongs to `{}` already", number.value, owner);
+        return Some(Diagnostic::error(CODE, message).at(number.location).help("choose another one"));
+    }
+    node_port_out_of_range::check_default_range(number)
+}

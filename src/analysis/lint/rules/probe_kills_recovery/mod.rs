@@ -1,0 +1,81 @@
+//! A probe that restarts a broker during crash recovery. A broker opens its ports only after it has recovered its
+//! store.
+
+use super::{Check, LintContext, Rule, Server, hook_fails, nobody_listens};
+use crate::analysis::discovery::Program;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 338, name: "probe-kills-recovery" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(&[Role::Broker, Role::Proxy], check_probe_deadline)],
+    suppresses: &[],
+};
+
+/// A probe must allow more than this many seconds. Recovery time grows with the store, so both limits are heuristics.
+const MIN_SECONDS: u64 = 60;
+
+const MIN_SECONDS_FOR_LARGE_STORE: u64 = 300;
+
+const LARGE_STORE: u64 = 500 << 30;
+
+/// Commands that need an open port, unlike `pgrep` or `test -f`.
+const NETWORK_TOOLS: [&str; 8] = ["mqadmin", "nc", "ncat", "netstat", "ss", "curl", "wget", "telnet"];
+
+fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    if !server.is_broker() && !server.program().is_some_and(Program::is_broker_with_proxy) {
+        return None;
+    }
+    let probe = |name| Some((name, server.container_spec.get(name).filter(|probe| needs_open_port(probe))?));
+    // Liveness checks begin only after the startup probe has succeeded.
+    let (name, probe) = probe("startupProbe").or_else(|| probe("livenessProbe"))?;
+    // A probe that can never succeed has its own finding.
+    if nobody_listens::check_probe(context, server, name, probe).is_some() {
+        return None;
+    }
+    if hook_fails::check_probe(context, server, name, probe).is_some() {
+        return None;
+    }
+    let volume = context.inventory.store_of(server.part).ok().and_then(|(_, volume)| volume);
+    let is_large = volume.and_then(|volume| volume.claim_size.as_ref()).is_some_and(|size| **size >= LARGE_STORE);
+    let seconds = deadline(probe)?;
+    if seconds > if is_large { MIN_SECONDS_FOR_LARGE_STORE } else { MIN_SECONDS } {
+        return None;
+    }
+    let message = say!(
+        "`{}` restarts the broker about {} s after it starts: a longer crash recovery never finishes",
+        name,
+        seconds
+    );
+    let help =
+        "allow an hour: use a `startupProbe` on the broker's port with `periodSeconds: 10` and `failureThreshold: 360`";
+    let key = server.container_spec.as_mapping()?.get(name)?.key_location;
+    Some(Diagnostic::warning(CODE, message).at(key.or(probe.location)).help(help))
+}
+
+fn needs_open_port(probe: &Node) -> bool {
+    let connects = |text: &str| {
+        let mut words = text.split(|ch: char| !ch.is_ascii_alphanumeric());
+        text.contains("/dev/tcp/") || words.any(|word| NETWORK_TOOLS.contains(&word))
+    };
+    let mut command = probe.get("exec").into_iter().flat_map(|exec| exec.items("command")).filter_map(Node::as_str);
+    ["tcpSocket", "httpGet", "grpc"]
+        .iter()
+        .any(|handler| probe.get(handler).is_some_and(|action| action.as_mapping().is_some()))
+        || command.any(connects)
+}
+
+/// Returns the seconds from the start of the container to the last failure that a probe tolerates.
+fn deadline(probe: &Node) -> Option<u64> {
+    // Kubernetes replaces 0 by the default.
+    let number = |field, default: u64| match probe.get(field).and_then(Node::as_word) {
+        Some(text) => text.parse().ok().map(|number| if number == 0 { default } else { number }),
+        None => Some(default),
+    };
+    let retries = number("failureThreshold", 3)? - 1;
+    Some(number("periodSeconds", 10)?.saturating_mul(retries).saturating_add(number("initialDelaySeconds", 0)?))
+}

@@ -1,0 +1,58 @@
+//! An exposed proxy that advertises an address or port that external clients cannot reach.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::{Service, ServicePort};
+use crate::analysis::lint::settings::Completeness;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::rocketmq::ports;
+
+pub(crate) const CODE: Code = Code { number: 515, name: "proxy-address" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Port(check_exposed_port)], suppresses: &[] };
+
+/// A proxy advertises its container port to gRPC clients, and `remotingAccessAddr` with its port to remoting clients.
+fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
+    let is_node_port = service.door()?.as_str() == "NodePort";
+    // Without `-pc` or a mounted config, a proxy uses the file of its image, which sets no addresses.
+    let uses_image_config = |server: &Server<'_>| {
+        let has_custom_config = server.environment.mentions(&["-pc", "--proxyConfigPath"])
+            || server.container.mounts.iter().any(|mount| ["json", "conf"].iter().any(|end| mount.path.ends_with(end)));
+        !has_custom_config
+            && server.program().is_some_and(|program| program.role == Role::Proxy || program.is_broker_with_proxy())
+    };
+    let is_known = |server: &&Server<'_>| {
+        uses_image_config(server)
+            || (server.role == Role::Proxy && server.settings.completeness != Completeness::Unknown)
+    };
+    let server = context.backends(service).find(is_known)?;
+    let (file, target) = (&server.settings, server.target_port(port)?);
+    let is_target = |key, default: u16| file.number(key).unwrap_or(default.into()) == u32::from(target);
+    let is_same_port = if is_node_port {
+        port.node_port.as_ref().is_some_and(|port| port.value == target)
+    } else {
+        port.port == target
+    };
+    let ignores_request_port =
+        uses_image_config(server) || file.value_or("useEndpointPortFromRequest", "false") == Some("false");
+    let (message, help) = if is_target("grpcServerPort", ports::PROXY_GRPC) && !is_same_port && ignores_request_port {
+        (
+            say!(
+                "clients outside that speak gRPC lose the proxy after their first question: it sends them to port {}",
+                target
+            ),
+            "set `\"useEndpointPortFromRequest\": true` in the file of the proxy",
+        )
+    } else if is_target("remotingListenPort", ports::PROXY_REMOTING)
+        && (!is_same_port || uses_image_config(server) || file.lacks("remotingAccessAddr"))
+    {
+        (
+            say!("clients outside that speak remoting are sent to port {} of the Pod, which they do not reach", target),
+            "set `remotingAccessAddr` to the address outside, and `remotingListenPort` to the port that is open there",
+        )
+    } else {
+        return None;
+    };
+    Some(Diagnostic::error(CODE, message).at(context.port_location(service, port, "nodePort")).help(help))
+}

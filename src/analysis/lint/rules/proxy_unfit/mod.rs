@@ -1,0 +1,56 @@
+//! Proxies in front of brokers that cannot serve them.
+//!
+//! Sources:
+//! - apache/rocketmq#6262: the port in a proxy's response.
+//! - RocketMQ 5.5.0, `broker/.../PopMessageProcessor.java`: "pop message is forbidden because timerWheelEnable is
+//!   false".
+
+use super::{ModelCheck, Rule};
+use crate::cluster::model::{Brokers, Model, Road};
+use crate::cluster::{ConfigEntry, Role};
+use crate::diagnostic::{Code, Diagnostics, say};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 407, name: "proxy-unfit" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+/// The first version whose proxies work behind a port mapping and can disconnect their clients immediately.
+const MIN_VERSION: Version = Version::new(5, 2, 0);
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    if !model.containers.iter().any(|container| container.role == Role::Proxy) {
+        return;
+    }
+    for brokers in &model.brokers {
+        check_version(model.road, brokers, diagnostics);
+        for entry in brokers.config.iter().flatten().filter(|entry| disables_timer(entry)) {
+            diagnostics.push(
+                entry
+                    .key
+                    .error(CODE, "clients that come in through the proxies get no message")
+                    .note("with `timerWheelEnable: false` brokers refuse to hand out messages to them")
+                    .help("take `timerWheelEnable` out"),
+            );
+        }
+    }
+}
+
+fn check_version(road: Road, brokers: &Brokers, diagnostics: &mut Diagnostics) {
+    let Ok(version) = &brokers.version else { return };
+    if road == Road::Values && version.value < MIN_VERSION {
+        diagnostics.push(
+            version
+                .error(CODE, say!("`proxy` needs RocketMQ {} or later, and this is {}", MIN_VERSION, version.value))
+                .note(
+                    "RocketMQ 4 has no proxy, and when an older one restarts, consumers get nothing for half a minute",
+                )
+                .help("set `version: 5.5.0`, or take `proxy.enabled` out"),
+        );
+    }
+}
+
+fn disables_timer(entry: &ConfigEntry) -> bool {
+    entry.key.value == "timerWheelEnable" && !entry.value.trim().eq_ignore_ascii_case("true")
+}

@@ -1,0 +1,39 @@
+//! A proxy whose `rocketMQClusterName` matches no broker.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 335, name: "proxy-without-cluster" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Server(&[Role::Proxy], check_cluster_name)], suppresses: &[] };
+
+fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let configured = ["rocketMQClusterName", "rocketmqClusterName"].iter().find_map(|key| server.settings.get(key));
+    let uses_image_config = server.uses_official_scripts()
+        && server.container.mounts.is_empty()
+        && !server.program()?.is_broker_with_proxy();
+    let name = configured.map(|configured| configured.value.trim()).or(uses_image_config.then_some("DefaultCluster"))?;
+    let brokers = context.in_namespace(server.namespace(), Role::Broker);
+    // A broker whose cluster name is unknown may be the one that matches.
+    let clusters: Vec<&str> = brokers
+        .iter()
+        .map(|broker| broker.settings.value_or("brokerClusterName", "DefaultCluster"))
+        .collect::<Option<_>>()?;
+    if clusters.contains(&name) {
+        return None;
+    }
+    let first = clusters.first()?;
+    let message = say!("the proxy finds no broker: no cluster is called `{}`", name);
+    let (location, help) = match configured {
+        Some(configured) => {
+            (configured.value.location, say!("write the `brokerClusterName` of the brokers: `{}`", first))
+        }
+        None => (
+            server.command_location(),
+            say!("give it a file with `\"rocketMQClusterName\": \"{}\"`, and name that with `-pc`", first),
+        ),
+    };
+    Some(Diagnostic::error(CODE, message).at(location).help(help))
+}

@@ -1,0 +1,104 @@
+//! A Raft group whose size tolerates no failure, or no more failures than a smaller group.
+//!
+//! Sources:
+//! - openmessaging/dledger, `MemberState.java`, lines 209-211: the quorum.
+//! - apache/rocketmq#3840, existing peers do not learn about a new one.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, ModelCheck, Rule};
+use crate::analysis::lint::shared::raft::{peer_list, split_peers};
+use crate::cluster::Fact;
+use crate::cluster::model::{Brokers, Model, Road};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::values::Mode;
+
+pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Global(check_unattached_files)],
+    suppresses: &[],
+};
+
+/// In manifests, the config of each replica must list all peers.
+const THREE_PEERS_HELP: &str = "give the group three members, each with all three in `dLegerPeers`";
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    // Each controller can have a workload of its own, with one replica.
+    let is_one_of_several = |count: &&Fact<u32>| ***count == 1 && model.controllers.len() > 1;
+    let counts =
+        model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));
+    counts.filter_map(|count| check_controller_count(model.road, count)).for_each(|finding| diagnostics.push(finding));
+    for brokers in model.brokers.iter().filter(|brokers| brokers.is_in(Mode::Dledger) && !may_have_more_peers(brokers))
+    {
+        if let Some(finding) =
+            brokers.replicas.as_ref().ok().and_then(|replicas| check_broker_count(model.road, replicas))
+        {
+            diagnostics.push(finding);
+        }
+    }
+}
+
+/// The input may contain only some replicas of a group. An unknown config file may list any number of peers.
+fn may_have_more_peers(brokers: &Brokers) -> bool {
+    let Ok(config) = &brokers.config else { return true };
+    let peers =
+        config.iter().find(|entry| entry.key.value == "dLegerPeers").map(|entry| entry.value.split(';').count());
+    let replicas = brokers.replicas.as_ref().map_or(1, |replicas| **replicas);
+    peers.is_some_and(|peers| peers > usize::try_from(replicas).unwrap_or(usize::MAX))
+}
+
+fn check_broker_count(road: Road, replicas: &Fact<u32>) -> Option<Diagnostic> {
+    let finding = match **replicas {
+        1 => replicas
+            .warning(CODE, "a Raft group of one member survives no failure")
+            .note("while that broker is down, the group takes and gives out no messages")
+            .help(road.sentence("set `broker.replicas: 3`", THREE_PEERS_HELP)),
+        2 => replicas
+            .error(CODE, "a Raft group of two members stops when either of them fails")
+            .note("two are a majority only together, so they fail more often than a single broker")
+            .help(road.sentence(
+                "set `broker.replicas: 3`, or 1 for a test; capacity grows with `broker.groups`",
+                THREE_PEERS_HELP,
+            )),
+        even if even % 2 == 0 => replicas
+            .warning(CODE, say!("a Raft group of {} members survives no more failures than one of {}", even, even - 1))
+            .note("the majority of an even number needs one member more")
+            .help(road.sentence(
+                say!("set `broker.replicas: {}`; capacity grows with `broker.groups`", even - 1),
+                say!("give the group {} members; capacity grows with further groups", even - 1),
+            )),
+        _ => return None,
+    };
+    Some(finding)
+}
+
+/// Controllers form a Raft group too: without a quorum, they elect no master.
+fn check_controller_count(road: Road, count: &Fact<u32>) -> Option<Diagnostic> {
+    let help = road.sentence(say!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
+    let finding = match **count {
+        1 => count
+            .warning(CODE, "there is only one controller")
+            .note("while it is down, no broker that fails is replaced, and none that restarts comes back"),
+        2 => count
+            .error(CODE, "two controllers stop when either of them fails")
+            .note("two are a majority only together, so they fail more often than a single one"),
+        even if even % 2 == 0 => count
+            .warning(CODE, say!("{} controllers survive no more failures than {}", even, even - 1))
+            .note("the majority of an even number needs one more"),
+        _ => return None,
+    };
+    Some(finding.help(help))
+}
+
+/// Counts the peers in config files that no Pod reads. If the input has the Pods, `check_model` counts them.
+fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut seen = BTreeSet::new();
+    let lists = context.unattached_files().filter_map(peer_list);
+    for (_, peers) in lists.filter(|(_, peers)| split_peers(peers).count() == 2 && seen.insert(peers.value.as_str())) {
+        let message = "a Raft group of two members stops when either of them fails";
+        findings.push(peers.value.error(CODE, message).help("list three members"));
+    }
+}

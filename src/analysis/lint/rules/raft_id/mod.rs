@@ -1,0 +1,83 @@
+//! A Raft peer whose ID is missing, duplicated or not in the peer list.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, Rule, Server, Settings, Suppression, broker_address, member_address};
+use crate::analysis::discovery::Config;
+use crate::analysis::lint::settings::{Completeness, is_unexpanded};
+use crate::analysis::lint::shared::SERVERS;
+use crate::analysis::lint::shared::raft::{peer_list, split_peers};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 414, name: "raft-id" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::File(check_unlisted_id),
+        Check::File(check_duplicate_address),
+        Check::File(check_missing_id),
+        Check::Server(SERVERS, check_peer_count),
+        Check::Server(SERVERS, check_shared_id),
+        Check::Server(&[Role::Controller], check_controller_config),
+    ],
+    suppresses: &[Suppression::InFile(broker_address::CODE), Suppression::AtLocation(member_address::CODE)],
+};
+
+/// Skips broker configs that the model checks cover: `peers-mismatch` reports those.
+fn check_unlisted_id(file: &Settings) -> Option<Diagnostic> {
+    if !file.is_complete() || file.is_checked_by_model {
+        return None;
+    }
+    let (id_key, peers) = peer_list(file)?;
+    let id = file
+        .get(id_key)
+        .filter(|id| !is_unexpanded(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
+    let message = say!("this member ends when it starts: `{}` is not in `{}`", id.value.trim(), peers.key.value);
+    Some(id.value.error(CODE, message).help("write the id under which the list has this member"))
+}
+
+fn check_duplicate_address(file: &Settings) -> Option<Diagnostic> {
+    let (mut seen, (_, peers)) = (BTreeSet::new(), peer_list(file)?);
+    let (_, address) = split_peers(peers).find(|(_, address)| !seen.insert(*address))?;
+    let message = say!("a member is never reached: two of this list have the address `{}`", address);
+    Some(peers.value.error(CODE, message).help("give each member its own address"))
+}
+
+fn check_missing_id(file: &Settings) -> Option<Diagnostic> {
+    let group = file.switch("enableDLegerCommitLog")?;
+    let message = "the broker ends when it starts: `dLegerSelfId` is missing";
+    file.lacks("dLegerSelfId")
+        .then(|| group.value.error(CODE, message).help("add the id of this member, such as `dLegerSelfId=n0`"))
+}
+
+fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    if !matches!(server.settings.completeness, Completeness::Scripted(_)) {
+        return None;
+    }
+    let (_, peers) = peer_list(&server.settings)?;
+    let (listed, count) = (split_peers(peers).count(), server.workload.count());
+    let message = say!("only {} of {} members stand in this list: the others end when they start", listed, count);
+    (listed < count as usize).then(|| peers.value.error(CODE, message).help("list every member, as `n0-HOST:PORT`"))
+}
+
+/// Each peer needs its own ID, but a file that all Pods share can set only one.
+fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let (file, count) = (&server.settings, server.workload.count());
+    let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
+    let id = file.get(id_key).filter(|id| count > 1 && !is_unexpanded(&id.value) && !id.value.contains('_'))?;
+    let message = say!("all {} members start as `{}`, and no majority ever forms", count, id.value.trim());
+    let help = "give each Pod a file of its own, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
+    matches!(file.completeness, Completeness::Complete | Completeness::Scripted(Some(_)))
+        .then(|| id.value.error(CODE, message).help(help))
+}
+
+/// Without a config file, a controller knows neither its ID nor its peers.
+fn check_controller_config(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let message = "the controller ends when it starts: it has no config file, and so no `controllerDLegerPeers`";
+    let help = "write a file with `controllerDLegerGroup`, `controllerDLegerPeers` and `controllerDLegerSelfId`, and name it with `-c`";
+    (server.part.config == Config::None && server.part.mounted.is_empty() && server.program().is_some())
+        .then(|| Diagnostic::error(CODE, message).at(server.command_location()).help(help))
+}

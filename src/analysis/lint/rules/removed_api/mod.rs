@@ -1,0 +1,59 @@
+//! An object whose API version Kubernetes has removed, or that has none.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, Rule};
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::k8s::documents::Object;
+
+pub(crate) const CODE: Code = Code { number: 120, name: "removed-api" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Global(check_versions)], suppresses: &[] };
+
+/// Each removed API version, the Kubernetes version that removed it, and its replacement.
+const REMOVED: [(&str, &str, &str); 9] = [
+    ("extensions/v1beta1", "1.16", "apps/v1"),
+    ("apps/v1beta1", "1.16", "apps/v1"),
+    ("apps/v1beta2", "1.16", "apps/v1"),
+    ("networking.k8s.io/v1beta1", "1.22", "networking.k8s.io/v1"),
+    ("rbac.authorization.k8s.io/v1beta1", "1.22", "rbac.authorization.k8s.io/v1"),
+    ("batch/v1beta1", "1.25", "batch/v1"),
+    ("policy/v1beta1", "1.25", "policy/v1"),
+    ("autoscaling/v2beta1", "1.25", "autoscaling/v2"),
+    ("autoscaling/v2beta2", "1.26", "autoscaling/v2"),
+];
+
+fn check_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let namespaces: BTreeSet<Option<&str>> =
+        context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect();
+    for (version, identity) in &context.inventory.betas {
+        let is_in_namespace = identity
+            .namespace
+            .as_deref()
+            .is_none_or(|name| namespaces.contains(&Some(name)) || namespaces.contains(&None));
+        let is_relevant = is_in_namespace && !namespaces.is_empty() && identity.kind != "PodSecurityPolicy";
+        let Some((name, removed_in, replacement)) =
+            REMOVED.iter().find(|(name, ..)| is_relevant && version.value == *name)
+        else {
+            continue;
+        };
+        let (removed_in, help) = if identity.kind == "Ingress" {
+            ("1.22", "write `networking.k8s.io/v1`, where `backend` has `service.name` and `service.port`, and each path a `pathType`".into())
+        } else {
+            (*removed_in, say!("write `{}`", replacement))
+        };
+        let message = say!("Kubernetes refuses this object from {} on: `{}` is gone", removed_in, name);
+        findings.push(version.error(CODE, message).help(help));
+    }
+}
+
+/// Reports an object that has a kind and a name but no `apiVersion`.
+pub fn without_version(object: &Object<'_>) -> Option<Diagnostic> {
+    let identity = &object.identity;
+    let lacks_version = identity.api_version.is_empty() && !identity.kind.is_empty() && !identity.name.is_empty();
+    let message = say!("Kubernetes refuses {}: it has no `apiVersion`", identity);
+    let location = object.node.get("kind").and_then(|kind| kind.location);
+    lacks_version
+        .then(|| Diagnostic::error(CODE, message).at(location).help("write it in the first line of the object"))
+}

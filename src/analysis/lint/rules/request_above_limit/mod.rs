@@ -1,0 +1,31 @@
+//! A resource request above its limit: the API server rejects the Pod.
+//!
+//! Sources:
+//! - Kubernetes documentation, "Resource Management for Pods and Containers".
+
+use super::{ModelCheck, Rule};
+use crate::cluster::model::Model;
+use crate::diagnostic::{Code, Diagnostics, say};
+
+pub(crate) const CODE: Code = Code { number: 308, name: "request-above-limit" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for resources in model.containers.iter().map(|container| &container.memory.resources) {
+        for (name, request) in &resources.requests {
+            let Some(limit) = resources.limits.get(name).filter(|limit| limit.milli() < request.milli()) else {
+                continue;
+            };
+            let message = say!("the {} request {} is above the {} limit {}", name, request.value, name, limit.value);
+            diagnostics.push(
+                request
+                    .error(CODE, message)
+                    .label(limit.location, "the limit")
+                    .note("the API server refuses every Pod with such a container")
+                    .help(say!("lower `{}` or raise `{}`", request.field, limit.field)),
+            );
+        }
+    }
+}

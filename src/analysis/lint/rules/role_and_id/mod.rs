@@ -1,0 +1,38 @@
+//! A `brokerId` that contradicts the `brokerRole`.
+
+use super::{Check, Rule, Settings, Suppression, broker_name_clash};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic};
+
+pub(crate) const CODE: Code = Code { number: 314, name: "role-and-id" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::File(check_role_and_id)],
+    suppresses: &[Suppression::InFile(broker_name_clash::CODE)],
+};
+
+fn check_role_and_id(file: &Settings) -> Option<Diagnostic> {
+    if file.role != Role::Broker || !file.is_complete() || file.is_elected() {
+        return None;
+    }
+    let (role, id) = (file.get("brokerRole"), file.get("brokerId"));
+    let value = &id.or(role)?.value;
+    match (
+        id.map_or(Some(0), |id| id.value.trim().parse::<i64>().ok())?,
+        file.says("brokerRole").unwrap_or("ASYNC_MASTER"),
+    ) {
+        (..=0, "SLAVE") => Some(
+            value
+                .error(CODE, "the broker ends when it starts: a slave needs a `brokerId` above 0")
+                .help("set `brokerId=1`"),
+        ),
+        (1.., "ASYNC_MASTER" | "SYNC_MASTER") => Some(
+            value
+                .warning(CODE, "this broker is a second master, not a copy: `brokerRole` decides, and its id becomes 0")
+                .help("set `brokerRole=SLAVE` if it is to copy, or `brokerId=0`"),
+        ),
+        _ => None,
+    }
+}

@@ -1,0 +1,61 @@
+//! A Service that selects Pods of different roles, or no Pod.
+
+use super::{Check, LintContext, Rule};
+use crate::analysis::discovery::Service;
+use crate::analysis::lint::shared::ports::is_listening;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 514, name: "roles-behind-service" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Service(check_mixed_backends), Check::Global(check_empty_selection)],
+    suppresses: &[],
+};
+
+fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
+    if service.is_headless {
+        return None;
+    }
+    let (port, listening, not_listening) = service.ports.iter().find_map(|port| {
+        let find_backend = |expected| {
+            context.backends(service).find(|server| {
+                server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(expected)
+            })
+        };
+        Some((port.port, &find_backend(true)?.workload.identity, &find_backend(false)?.workload.identity))
+    })?;
+    let message = say!(
+        "some connections to port {} fail: behind this Service stand Pods of {} and of {}",
+        port,
+        listening,
+        not_listening
+    );
+    Some(Diagnostic::error(CODE, message).at(service.selector_at).help("select by a label that only one of them has"))
+}
+
+/// Detects a Service that is named after a workload or its `serviceName` but selects no server, while no other Service
+/// selects that workload. `name-server-address` covers name servers.
+fn check_empty_selection(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    for server in context.servers.iter().filter(|server| server.role != Role::NameServer) {
+        let workload = server.workload;
+        // `selector-mismatch` reports Pods that do not even match their own workload.
+        let is_selector_valid = workload.selector.as_ref().is_none_or(|selector| selector.matches(&workload.labels));
+        let names = workload.service_name.iter().map(|name| &name.value).chain([&workload.identity.name]);
+        let mut candidates = names.filter_map(|name| context.service(server.namespace(), name));
+        let service =
+            candidates.find(|service| !service.selector.is_empty() && context.backends(service).next().is_none());
+        if let Some(service) = service
+            && is_selector_valid
+            && context.inventory.services_of(workload).next().is_none()
+            && !server.is_operator_console()
+        {
+            let message =
+                say!("nobody is behind this Service: its selector does not fit the Pods of {}", workload.identity);
+            let help = "repeat the labels of the Pod template there";
+            findings.push(Diagnostic::error(CODE, message).at(service.selector_at).help(help));
+        }
+    }
+}

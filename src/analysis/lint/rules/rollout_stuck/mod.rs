@@ -1,0 +1,31 @@
+//! A Deployment whose rolling update cannot finish.
+
+use super::{Check, LintContext, Rule, Server, Suppression, broker_in_deployment};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic};
+
+pub(crate) const CODE: Code = Code { number: 336, name: "rollout-stuck" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(&[Role::Broker, Role::NameServer], check_rollout)],
+    suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
+};
+
+/// A rolling update stops the old Pod only when the new one is ready, but both cannot run on the one allowed node.
+fn check_rollout(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let workload = server.workload;
+    let is_pinned = workload.node.is_some()
+        || server.settings.says("brokerIP1").is_some_and(|address| address.parse::<std::net::IpAddr>().is_ok());
+    let message = if is_pinned && (workload.is_on_host_network || server.host_port().is_some()) {
+        "a rollout never ends: the next Pod waits for the ports that the old one has on this node"
+    } else if workload.node.is_some() && workload.keeps_apart(workload) {
+        "a rollout never ends: the next Pod may run only on this node, and not beside the old one"
+    } else {
+        return None;
+    };
+    server
+        .has_overlapping_rollout()
+        .then(|| Diagnostic::error(CODE, message).at(workload.location).help("set `strategy: {type: Recreate}`"))
+}

@@ -1,0 +1,40 @@
+//! A StatefulSet whose `serviceName` names no Service.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::lint::shared::name_servers::name_server_list;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, Severity, say};
+
+pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Server(Role::ALL, check_service_name)], suppresses: &[] };
+
+/// Applies only if the input has other Services for RocketMQ. Otherwise all Services may be in another file.
+fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let name = server.workload.service_name.as_ref().filter(|name| context.service(None, name).is_none())?;
+    let servers = [Role::NameServer, Role::Broker, Role::Controller]
+        .map(|role| context.in_namespace(server.namespace(), role))
+        .concat();
+    servers.iter().find(|other| context.inventory.services_of(other.workload).next().is_some())?;
+    let pod = format!("{}.{}", server.workload.pod_name(0), name.value);
+    let is_used = servers.iter().any(|other| {
+        other.settings.entries.iter().any(|entry| entry.value.contains(&pod))
+            || other.scripts.mention(&[&format!(".{}", name.value)])
+    });
+    let is_name_server_address =
+        servers.iter().any(|other| name_server_list(other).is_some_and(|configured| configured.list.contains(&pod)));
+    let headless = context.inventory.services_of(server.workload).find(|service| service.is_headless);
+    let severity = match () {
+        // `name-server-address` reports this.
+        () if is_name_server_address && headless.is_none() => return None,
+        () if is_used || headless.is_some() => Severity::Warning,
+        () => Severity::Info,
+    };
+    let help = match headless {
+        Some(headless) => say!("write `{}`, or add a headless Service of this name", headless.identity.name),
+        None => "add a headless Service of this name".into(),
+    };
+    let message = say!("its Pods have no names in the DNS: there is no Service `{}`", name.value);
+    Some(name.finding(severity, CODE, message).help(help))
+}

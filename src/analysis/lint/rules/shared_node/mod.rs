@@ -1,0 +1,75 @@
+//! Replicas of one broker group, or controllers, that can share a node: one node failure can lose the quorum.
+//!
+//! Sources:
+//! - openmessaging/dledger, `MemberState.java`, lines 209-211: the quorum.
+//! - Kubernetes documentation, "Assigning Pods to Nodes".
+
+use super::{Check, LintContext, ModelCheck, Rule, Server};
+use crate::analysis::discovery::Workload;
+use crate::cluster::Role;
+use crate::cluster::model::{Model, Road};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics};
+use crate::values::{AntiAffinity, Mode};
+use crate::yaml::Node;
+
+pub(crate) const CODE: Code = Code { number: 309, name: "shared-node" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Workload(check_operator_brokers), Check::Server(&[Role::Controller], check_controllers)],
+    suppresses: &[],
+};
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for brokers in &model.brokers {
+        let (Ok(anti_affinity), Ok(replicas)) = (&brokers.anti_affinity, &brokers.replicas) else { continue };
+        // A group that is spread over several workloads is reported once, at the workload of its master.
+        let is_reported_elsewhere = model.road == Road::Manifests && brokers.known_teams().is_ok_and(<[_]>::is_empty);
+        if **anti_affinity == AntiAffinity::Required || **replicas < 2 || is_reported_elsewhere {
+            continue;
+        }
+        diagnostics.push(
+            anti_affinity
+                .warning(CODE, "members of one broker group may run on the same node")
+                .note(if brokers.is_in(Mode::Dledger) || brokers.is_in(Mode::Controller) {
+                    "when that node dies, the group can lose its majority and stops taking messages"
+                } else {
+                    "when that node dies, several copies of a message are gone at once"
+                })
+                .help(model.road.sentence(
+                    values_help(model.nodes.len() >= **replicas as usize),
+                    "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` adds it unless the Pods are pinned to one node",
+                )),
+        );
+    }
+}
+
+/// With too few nodes, required anti-affinity would leave a replica Pending.
+fn values_help(has_enough_nodes: bool) -> &'static str {
+    if has_enough_nodes {
+        "set `broker.antiAffinity: required`"
+    } else {
+        "with a node for each member, set `broker.antiAffinity: required`"
+    }
+}
+
+fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
+    workload.operated.as_ref().filter(|operated| operated.role == Role::Broker && operated.replicas > 0)?;
+    let spec = object.get("spec")?;
+    let is_spread =
+        workload.is_on_host_network || spec.get("affinity").is_some_and(|rules| rules.get("podAntiAffinity").is_some());
+    let finding = Diagnostic::warning(CODE, "members of one broker group may run on the same node");
+    let help = "add `affinity.podAntiAffinity` on `kubernetes.io/hostname`, for Pods with the label `app: broker`";
+    (!is_spread).then(|| Some(finding.at(spec.get("replicaPerGroup")?.location).help(help)))?
+}
+
+fn check_controllers(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let workload = server.workload;
+    let is_spread = workload.avoids(workload)
+        || workload.is_on_host_network
+        || server.pod.get("topologySpreadConstraints").is_some();
+    let count = workload.replicas.as_ref().filter(|count| count.value > 2 && !is_spread && !server.is_rendered())?;
+    let message = "one node can take most controllers along, and then no master is elected: nothing keeps them apart";
+    Some(count.warning(CODE, message).help("add a pod anti-affinity on `kubernetes.io/hostname`"))
+}

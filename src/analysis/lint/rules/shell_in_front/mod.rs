@@ -1,0 +1,67 @@
+//! A shell that does not forward SIGTERM to the JVM, or that keeps running after the JVM exits.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::{calls_for_stop, hook, shell};
+use crate::analysis::lint::shared::{BROKERS, SERVERS};
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 327, name: "shell-in-front" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(SERVERS, check_lingering_shell), Check::Server(BROKERS, check_signal_forwarding)],
+    suppresses: &[],
+};
+
+/// Detects a script that ends in `tail` or `sleep`, so the container outlives its server.
+fn check_lingering_shell(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    if !server.program().is_some_and(|program| !program.is_last) {
+        return None;
+    }
+    let commands = shell::read(server.shell_script()?).commands;
+    commands.last()?.words.first().filter(|word| matches!(word.as_str(), "tail" | "sleep"))?;
+    let message = say!(
+        "nobody starts this {} again when it ends: its Pod keeps running for the shell beside it",
+        server.role.word()
+    );
+    Some(
+        Diagnostic::warning(CODE, message)
+            .at(server.command_location())
+            .help("make the server the last command, with nothing behind it"),
+    )
+}
+
+/// A shell that runs as PID 1 ignores SIGTERM, and RocketMQ's scripts do not `exec` the JVM.
+fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let is_started_by_script = match (&server.scripts.started, server.program()) {
+        (Some(script), _) => script.contains("mqbroker") || script.contains("BrokerStartup"),
+        (None, Some(program)) => program.word.starts_with("mq"),
+        (None, None) if server.container.start.has_command => false,
+        // The operator's image starts with `brokerStart.sh`.
+        (None, None) => {
+            server.image()?.reference.contains("apacherocketmq/rocketmq-broker")
+                || (server.environment.get("NODE_ROLE").is_some() && server.home().is_some())
+        }
+    };
+    let execs_java = |line: &str| line.contains("exec ") && line.to_ascii_lowercase().contains("java");
+    let forwards_signals = server.scripts.lines().any(execs_java) || server.scripts.mention(&["trap ", "dumb-init"]);
+    let is_unknown = server.has_custom_scripts() && !server.scripts.mention(&["java", "JAVA", "mqbroker"]);
+    if !is_started_by_script
+        || forwards_signals
+        || is_unknown
+        || calls_for_stop(&server.container_spec)
+        || check_lingering_shell(context, server).is_some()
+    {
+        return None;
+    }
+    // The effect of a script in a hook is unknown.
+    if hook(&server.container_spec).any(|arg| arg.contains(".sh")) {
+        return None;
+    }
+    let message = "every stop kills the broker: its shell keeps SIGTERM from Java, so its store is never closed, and each \
+                   start begins with a recovery";
+    let help =
+        "add a `preStop` hook that runs `sh mqshutdown broker` and waits, or let `rmq post-render --harden` do it";
+    Some(Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
+}

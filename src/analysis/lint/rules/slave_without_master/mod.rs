@@ -1,0 +1,53 @@
+//! A slave whose `brokerName` matches no master.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, Rule, Server, Settings};
+use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::brokers::{is_slave, namespace_configs};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, say};
+
+pub(crate) const CODE: Code = Code { number: 315, name: "slave-without-master" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[Check::Server(BROKERS, check_server), Check::Global(check_unattached_files)],
+    suppresses: &[],
+};
+
+/// Limits the work: each slave's file is compared with all other files.
+const MAX_SLAVE_FILES: usize = 64;
+
+fn check_server<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    check_slave(&server.settings, &namespace_configs(context, server, "SLAVE")?)
+}
+
+fn check_unattached_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    for files in context.unmounted.iter().map(|map| &map.files).chain([&context.standalone_files]) {
+        let configs: Vec<&Settings> =
+            files.iter().filter(|file| file.role == Role::Broker && !file.is_elected()).collect();
+        // If the input has Pods, the master may read another file.
+        let slaves = configs
+            .iter()
+            .filter(|file| is_slave(file) && file.get("brokerName").is_some() && context.servers.is_empty());
+        findings.extend(slaves.take(MAX_SLAVE_FILES).filter_map(|slave| check_slave(slave, &configs)));
+    }
+}
+
+fn check_slave(slave: &Settings, configs: &[&Settings]) -> Option<Diagnostic> {
+    let Some(name) = slave.get("brokerName") else {
+        let message = "this slave copies from nobody: without `brokerName` it is called like its own Pod";
+        let role = slave.get("brokerRole")?;
+        return Some(role.value.error(CODE, message).help("write the `brokerName` of its master"));
+    };
+    let masters: BTreeSet<&str> =
+        configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.says("brokerName")).collect();
+    if masters.contains(name.value.trim()) {
+        return None;
+    }
+    let master = masters.first()?;
+    let message = say!("this slave copies from nobody: no master is called `{}`", name.value.trim());
+    Some(name.value.error(CODE, message).help(say!("give it the name of its master, such as `{}`", master)))
+}

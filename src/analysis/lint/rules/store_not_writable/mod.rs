@@ -1,0 +1,142 @@
+//! A store volume that belongs to root. The official images run as a user that cannot write to it.
+
+use std::collections::BTreeMap;
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::volume::{Volume, VolumeSource};
+use crate::analysis::discovery::{DISKS, Image};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, Sentence, Severity, say};
+use crate::k8s::documents::{Identity, Object};
+use crate::k8s::view::Container;
+use crate::yaml::{FieldPath, Node};
+
+pub(crate) const CODE: Code = Code { number: 606, name: "store-not-writable" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Global(check_stores)], suppresses: &[] };
+
+/// The storage classes of cloud providers that provision block devices.
+const DISK_CLASSES: &str =
+    "gp2 gp3 standard-rwo premium-rwo managed-csi managed-premium alicloud-disk-essd alicloud-disk-ssd csi-disk";
+
+/// The PVCs and storage classes in the input.
+#[derive(Default)]
+struct Storage<'a> {
+    claims: BTreeMap<(Option<String>, String), &'a Node>,
+    /// Whether each class provisions block devices. The default class also has the empty name.
+    classes: BTreeMap<String, bool>,
+}
+
+/// Why a new volume belongs to root.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cause {
+    HostPath,
+    DiskClass,
+    /// The class is not in the input, but it is the default class or its name suggests a block device.
+    LikelyDisk,
+}
+
+fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut storage = Storage::default();
+    for Object { identity, node, .. } in context.objects() {
+        storage.add(context, identity, node);
+    }
+    let servers = context.with_role(Role::Broker).chain(context.with_role(Role::Controller));
+    findings.extend(servers.filter_map(|server| check_store(context, &storage, server)));
+}
+
+fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let users = [server.container_spec.security_context("runAsUser"), server.pod.security_context("runAsUser")];
+    let user = users.into_iter().flatten().find_map(Node::as_word);
+    let user = user.map_or(Some(3000), |user| user.parse::<u32>().ok()).filter(|user| *user != 0)?;
+    if !server.image().is_some_and(Image::is_official) {
+        return None;
+    }
+    let volume = context.inventory.store_of(server.part).ok()?.1?;
+
+    // An init container that mounts the volume can change its owner.
+    if server.pod.init_containers().flat_map(Container::volume_mounts).any(|mount| is_named(mount, &volume.name)) {
+        return None;
+    }
+    let cause = storage.cause(server, volume)?;
+    let help: Sentence = if cause == Cause::HostPath {
+        say!("add an init container that runs `chown {} DIRECTORY` as root", user)
+    } else {
+        if server.pod.security_context("fsGroup").and_then(Node::as_word).is_some() {
+            return None;
+        }
+        "set `securityContext: {fsGroup: 3000}` for the Pod".into()
+    };
+    let is_template = volume.source == VolumeSource::Claim(None);
+    let is_certain =
+        !server.has_init_containers() && (cause == Cause::HostPath || (cause == Cause::DiskClass && is_template));
+    let (severity, message) = if is_certain {
+        (Severity::Error, say!("the {} exits at startup: its volume belongs to root", server.role.word()))
+    } else {
+        // `rmq` omits `fsGroup` only where the platform assigns it, and a ready Pod has written to its volume.
+        let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.as_word());
+        if server.is_rendered() || !ready.is_none_or(|count| count == "0") {
+            return None;
+        }
+        let message =
+            say!("the {} exits at startup if this volume belongs to root, as new cloud disks do", server.role.word());
+        (Severity::Warning, message)
+    };
+    Some(Diagnostic::new(severity, CODE, message).at(volume.location).help(help))
+}
+
+fn is_named(node: &Node, name: &str) -> bool {
+    node.get("name").and_then(Node::as_str) == Some(name)
+}
+
+impl<'a> Storage<'a> {
+    fn add(&mut self, context: &LintContext<'_>, identity: Identity, node: &'a Node) {
+        if identity.is_kind("", "PersistentVolumeClaim") {
+            self.claims.insert((identity.namespace, identity.name), node);
+        } else if identity.is_kind("storage.k8s.io", "StorageClass") {
+            let is_disk = context.inventory.disks.contains(&identity.name);
+            let path = FieldPath::from(["metadata", "annotations", "storageclass.kubernetes.io/is-default-class"]);
+            if node.at(&path).and_then(Node::as_word).is_some_and(|flag| flag == "true") {
+                self.classes.insert(String::new(), is_disk);
+            }
+            self.classes.insert(identity.name, is_disk);
+        }
+    }
+
+    fn cause(&self, server: &Server<'_>, volume: &Volume) -> Option<Cause> {
+        let claim = match &volume.source {
+            VolumeSource::HostPath(_) => {
+                return (server.host_path_type(&volume.name) == Some("DirectoryOrCreate")).then_some(Cause::HostPath);
+            }
+            VolumeSource::Claim(None) => {
+                let mut templates = server.object.get("spec")?.items("volumeClaimTemplates").iter();
+                templates.find(|template| {
+                    template.get("metadata").is_some_and(|metadata| is_named(metadata, &volume.name))
+                })?
+            }
+            VolumeSource::Claim(Some(name)) => {
+                self.claims.get(&(server.namespace().map(str::to_owned), name.clone()))?
+            }
+            _ => return None,
+        };
+        let spec = claim.get("spec")?;
+        let annotation = FieldPath::from(["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]);
+        let class = [claim.at(&annotation), spec.get("storageClassName")].into_iter().flatten().find_map(Node::as_str);
+        let declared = self.classes.get(class.unwrap_or_default()).copied();
+        if class.is_some_and(|class| !class.is_empty() && (declared == Some(true) || is_disk_class(class))) {
+            return Some(Cause::DiskClass);
+        }
+        // A shared file system or an existing PersistentVolume has whatever owner its administrator chose.
+        let is_shared = spec.items("accessModes").iter().any(|mode| mode.as_str() == Some("ReadWriteMany"));
+        if is_shared || spec.get("volumeName").or(spec.get("selector")).is_some() || declared == Some(false) {
+            return None;
+        }
+        let suggests_disk = |class: &str| class == "default" || DISKS.iter().any(|keyword| class.contains(keyword));
+        class.is_none_or(suggests_disk).then_some(Cause::LikelyDisk)
+    }
+}
+
+fn is_disk_class(class: &str) -> bool {
+    DISK_CLASSES.split(' ').any(|known| known == class)
+}

@@ -1,0 +1,85 @@
+//! A PVC so small that it fills up permanently.
+//!
+//! Sources:
+//! - RocketMQ 5.5.0, `store/.../DefaultMessageStore.java`, `CleanCommitLogService`: the last file is never deleted.
+//! - Kubernetes documentation, "Persistent Volumes", expanding PVCs.
+
+use std::collections::BTreeMap;
+
+use super::{Check, LintContext, ModelCheck, Rule};
+use crate::analysis::lint::shared::memory::format_size;
+use crate::cluster::model::{Model, Road};
+use crate::cluster::{ConfigEntry, Fact, Role};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::values::PersistenceType;
+
+pub(crate) const CODE: Code = Code { number: 604, name: "store-too-small" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Global(check_operator_stores)],
+    suppresses: &[],
+};
+
+/// RocketMQ deletes whole commit log files, and never the current one. The PVC also needs room for one file that
+/// consumers still read, and for the consume queues and the index.
+const MIN_FILES: u64 = 3;
+
+/// The default of `mappedFileSizeCommitLog`.
+const DEFAULT_FILE_SIZE: u64 = 1 << 30;
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for brokers in &model.brokers {
+        // An unknown config file may set any file size.
+        if let (Ok(config), Some(size)) = (&brokers.config, &brokers.claim_size) {
+            diagnostics.extend(check_size(model.road, size, config).into_iter().collect());
+        }
+    }
+}
+
+/// Returns the finding for a PVC that is too small for the commit log files of this config.
+fn check_size(road: Road, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
+    let minimum = file_size(config).saturating_mul(MIN_FILES);
+    if **size >= minimum {
+        return None;
+    }
+    let (formatted, minimum) = (format_size(**size), format_size(minimum.max(1 << 20)));
+    Some(
+        size.warning(CODE, say!("a broker fills a volume of {} and then takes no more messages", formatted))
+            .note(say!(
+                "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
+                format_size(file_size(config))
+            ))
+            .help(road.sentence(
+                say!("set `broker.persistence.size: {}` or more", minimum),
+                say!("ask for {} or more; enlarge claims that exist first", minimum),
+            )),
+    )
+}
+
+fn file_size(config: &[ConfigEntry]) -> u64 {
+    let entry = config.iter().rfind(|entry| entry.key.value == "mappedFileSizeCommitLog");
+    entry.and_then(|entry| entry.value.trim().parse().ok()).unwrap_or(DEFAULT_FILE_SIZE)
+}
+
+/// The operator builds broker.conf from the ConfigMap in `spec.volumes`. Without it, the size of commit log files is
+/// unknown.
+fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut files = BTreeMap::new();
+    for unmounted in &context.unmounted {
+        let file = unmounted.files.iter().find(|file| file.role == Role::Broker);
+        files
+            .extend(file.map(|file| ((&unmounted.map.identity.namespace, unmounted.map.identity.name.as_str()), file)));
+    }
+    findings.extend(context.inventory.workloads.iter().filter_map(|workload| {
+        workload
+            .operated
+            .as_ref()
+            .filter(|operated| operated.role == Role::Broker && operated.store.value == PersistenceType::Claim)?;
+        let volumes = context.object(&workload.place)?.get("spec")?.items("volumes");
+        let mut names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
+        let file = names.find_map(|name| files.get(&(&workload.identity.namespace, name)))?;
+        check_size(Road::Manifests, workload.volumes.first()?.claim_size.as_ref()?, &file.entries)
+    }));
+}

@@ -1,0 +1,73 @@
+//! A master that acknowledges messages without a slave, or waits for a slave that does not exist.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::lint::shared::BROKERS;
+use crate::analysis::lint::shared::brokers::{is_slave, namespace_configs};
+use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, may_be_at_least};
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rocketmq::Version;
+
+pub(crate) const CODE: Code = Code { number: 410, name: "sync-waits-for-nobody" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: None,
+    manifests: &[
+        Check::Server(BROKERS, check_missing_slave),
+        Check::Setting(&SYNC_MASTER_ON_V5),
+        Check::Server(BROKERS, check_controller_acknowledgement),
+    ],
+    suppresses: &[],
+};
+
+const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
+    line: "brokerRole=SYNC_MASTER",
+    applies: |file| {
+        file.version.is_some_and(|version| version >= V5)
+            && !file.is_elected()
+            && (file.lacks("inSyncReplicas") || file.number("inSyncReplicas") == Some(1))
+    },
+    severity: Severity::Warning,
+    code: CODE,
+    message: "`SYNC_MASTER` waits for no slave on RocketMQ 5: a message counts as stored when only the master has it",
+    help: "add `inSyncReplicas=2`",
+};
+
+fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let (config, configs) = (&server.settings, namespace_configs(context, server, "SYNC_MASTER")?);
+    let has_slave = configs.iter().any(|file| {
+        file.says("brokerName") == config.says("brokerName") && (is_slave(file) || file.number("brokerId") > Some(0))
+    });
+    // If the input has no name servers, it is partial, so the slaves may be in another file too.
+    if has_slave || context.in_namespace(server.namespace(), Role::NameServer).is_empty() {
+        return None;
+    }
+    let message = match config.version.map(Version::is_v5) {
+        Some(false) => "each send is answered with `SLAVE_NOT_AVAILABLE`: no slave copies from this master",
+        _ if config.number("inSyncReplicas") > Some(1) => {
+            "every send fails: this master waits for a slave, and it has none"
+        }
+        None => "no message has a copy, although this is `SYNC_MASTER`: no slave copies from this master",
+        Some(true) => return None,
+    };
+    let help = "add a slave with the same `brokerName`, or set `brokerRole=ASYNC_MASTER`";
+    Some(config.get("brokerRole")?.value.warning(CODE, message).help(help))
+}
+
+/// Skips manifests that `rmq` rendered: there, `broker.acknowledge` makes this an explicit choice.
+fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let file = &server.settings;
+    if file.is_on("enableDLegerCommitLog") {
+        return None;
+    }
+    let mode = file.switch("enableControllerMode")?;
+    let is_default =
+        |key, default| file.value_or(key, default).is_some_and(|value| value.eq_ignore_ascii_case(default));
+    let message = "a failover loses acknowledged messages: they count as stored when only the master has them";
+    (may_be_at_least(file, V5)
+        && is_default("allAckInSyncStateSet", "false")
+        && is_default("inSyncReplicas", "1")
+        && !server.is_rendered())
+    .then(|| mode.value.warning(CODE, message).help("add `allAckInSyncStateSet=true`"))
+}

@@ -1,0 +1,46 @@
+//! A termination grace period that is too short for a broker to close its store.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::hook;
+use crate::analysis::lint::shared::BROKERS;
+use crate::diagnostic::{Code, Diagnostic, say};
+use crate::yaml::Value;
+
+pub(crate) const CODE: Code = Code { number: 328, name: "time-to-stop" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKERS, check_grace_period)], suppresses: &[] };
+
+const DEFAULT_GRACE_SECONDS: i64 = 30;
+
+fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    let field = server.pod.get("terminationGracePeriodSeconds");
+    let grace_period = match field.map(|node| &node.value) {
+        Some(Value::Int(seconds)) => *seconds,
+        _ => DEFAULT_GRACE_SECONDS,
+    };
+    let sleep = hook(&server.container_spec).find_map(|text| {
+        let (_, rest) = text.rsplit_once("sleep ")?;
+        rest.split(|ch: char| !ch.is_ascii_digit()).next()?.parse::<i64>().ok()
+    });
+    let message = match sleep {
+        Some(sleep) if sleep >= grace_period => {
+            say!(
+                "the broker is killed before its `preStop` hook is over: that sleeps for {} s, and the Pod has {} s",
+                sleep,
+                grace_period
+            )
+        }
+        _ if grace_period < DEFAULT_GRACE_SECONDS => {
+            say!("the broker is killed while it closes its store: {} s are too few", grace_period)
+        }
+        _ => return None,
+    };
+    let location = field.or_else(|| server.container_spec.get("lifecycle"))?.location;
+    let recommended = sleep.unwrap_or_default().saturating_add(2 * DEFAULT_GRACE_SECONDS).max(120);
+    Some(
+        Diagnostic::warning(CODE, message)
+            .at(location)
+            .help(say!("set `terminationGracePeriodSeconds: {}`", recommended)),
+    )
+}

@@ -1,0 +1,37 @@
+//! A RocketMQ version that discards timer messages and has no key to prevent it.
+//!
+//! Sources:
+//! - `TimerMessageStore.doPut` in 5.0.0 to 5.3.1: it retries indefinitely on a full disk (`SERVICE_NOT_AVAILABLE`), but
+//!   only three times, 50 ms apart, on a stalled one (`OS_PAGE_CACHE_BUSY`).
+//! - apache/rocketmq#8980, which added `timerEnableRetryUntilSuccess`.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::diagnostic::{Code, Diagnostics, say};
+
+pub(crate) const CODE: Code = Code { number: 607, name: "timer-message-loss" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "a start script can turn the timer off outside the manifests")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let version = &cluster.version;
+    let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
+    let switch = config.rfind(|entry| entry.key.value == "timerWheelEnable");
+    let has_timer = version.is_v5() && switch.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true"));
+    if !has_timer || version.can_retry_timer_messages() {
+        return;
+    }
+    let message =
+        say!("brokers on RocketMQ {} discard timer messages that become due while the disk stalls", **version);
+    diagnostics.push(
+        version
+            .warning(CODE, message)
+            .note("retries of gRPC consumers are timer messages too; delay levels are not affected")
+            .help("upgrade to RocketMQ 5.3.3 or later; if you use neither timer messages nor proxies, set `broker.config.timerWheelEnable: false`"),
+    );
+}

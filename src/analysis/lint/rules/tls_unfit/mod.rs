@@ -1,0 +1,39 @@
+//! TLS with a version or mode that does not fully support it.
+//!
+//! Sources:
+//! - RocketMQ 5.4.0, `proxy/.../cert/TlsCertificateManager.java`: the first version that watches the files.
+//! - RocketMQ 4.9.7, `remoting/.../NettyClientConfig.java`: `useTLS` is false unless a program sets it, and DLedger
+//!   does not.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::diagnostic::{Code, Diagnostics, say};
+use crate::rocketmq::Version;
+use crate::values::Mode;
+
+pub(crate) const CODE: Code = Code { number: 412, name: "tls-unfit" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "options of Java do not say who renews a certificate")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+/// The first version whose proxies reload a renewed certificate.
+const MIN_VERSION: Version = Version::new(5, 4, 0);
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let Some(tls) = &cluster.tls else { return };
+    let finding = if cluster.version.value < MIN_VERSION {
+        tls.error(CODE, say!("`tls` needs RocketMQ {} or later, and this is {}", MIN_VERSION, *cluster.version)).note(
+            "older proxies never reload a renewed certificate, so clients refuse them once the old one has expired",
+        )
+    } else if *cluster.mode == Mode::Dledger {
+        tls.error(CODE, "`tls` does not work with `mode: dledger`")
+            .note("the members of a Raft group connect to each other without TLS")
+    } else {
+        return;
+    };
+    diagnostics.push(finding.help("use `mode: controller` with `version: 5.5.0`, or take `tls.enabled` out"));
+}

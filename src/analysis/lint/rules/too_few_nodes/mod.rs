@@ -1,0 +1,86 @@
+//! Fewer nodes than a broker group has replicas.
+//!
+//! Sources:
+//! - Kubernetes documentation, "Assigning Pods to Nodes" and "Volumes" (local).
+
+use super::{ModelCheck, Rule};
+use crate::cluster::{Advertised, Cluster};
+use crate::diagnostic::source::Location;
+use crate::diagnostic::{Code, Diagnostics, say};
+use crate::values::{AntiAffinity, PersistenceType};
+
+pub(crate) const CODE: Code = Code { number: 310, name: "too-few-nodes" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Values(check_values, "manifests do not list the nodes")),
+    manifests: &[],
+    suppresses: &[],
+};
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let is_local = cluster.brokers.persistence.r#type == PersistenceType::Local;
+    let controllers = cluster.controllers.iter().filter(|_| is_local).map(|controllers| *controllers.replicas).max();
+    let (replicas, nodes) = (*cluster.brokers.replicas, cluster.nodes.len());
+    let (replicas, subject) = match controllers {
+        Some(controllers) if controllers > replicas => (controllers as usize, "controller"),
+        _ => (replicas as usize, "member of a broker group"),
+    };
+    if nodes >= replicas {
+        return;
+    }
+    match pinning_reason(cluster) {
+        Some((reason, location)) => diagnostics.push(
+            cluster
+                .nodes
+                .error(CODE, say!("expected {} nodes, one for each {}, found {}", replicas, subject, nodes))
+                .at(cluster.nodes.location.or(location))
+                .note(reason)
+                .help(say!("list {} entries with name and address under `nodes`", replicas)),
+        ),
+        None if nodes > 0 && *cluster.brokers.anti_affinity == AntiAffinity::Required => {
+            report_pending_pods(cluster, nodes, diagnostics);
+        }
+        None => {}
+    }
+}
+
+/// Returns why each replica needs an entry in `nodes`, and the location of the value that causes it.
+fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)> {
+    let (external, persistence) = (&cluster.external, &cluster.brokers.persistence);
+    let is_exposed_on_nodes = external.exposure.leads_to_nodes();
+    let reason = match (persistence.r#type, *external.advertise) {
+        (PersistenceType::Local, _) => {
+            return Some(("a local volume lies on the node of its member", persistence.location));
+        }
+        (_, Advertised::Address) if is_exposed_on_nodes => "each broker is advertised at the address of its node",
+        (_, Advertised::Name) if is_exposed_on_nodes => {
+            "clients outside resolve the name of each broker to the address of its node"
+        }
+        _ => return None,
+    };
+    Some((reason, external.exposure.location))
+}
+
+fn report_pending_pods(cluster: &Cluster, nodes: usize, diagnostics: &mut Diagnostics) {
+    let pods: Vec<&str> = cluster
+        .groups
+        .iter()
+        .flat_map(|group| group.members.iter().skip(nodes))
+        .map(|member| member.pod.as_str())
+        .collect();
+    let names = match pods.as_slice() {
+        [a, b, c, rest @ ..] if !rest.is_empty() => format!("{a}, {b}, {c} and {} more", rest.len()),
+        _ => pods.join(", "),
+    };
+    diagnostics.push(
+        cluster
+            .nodes
+            .warning(
+                CODE,
+                say!("expected {} nodes, found {}: {} cannot start", *cluster.brokers.replicas, nodes, names),
+            )
+            .note("no two members of a group share a node, so those Pods stay Pending")
+            .help("add nodes, lower `broker.replicas`, or set `broker.antiAffinity: preferred`"),
+    );
+}

@@ -1,0 +1,19 @@
+//! `autoCreateTopicEnable=true`: a misspelt topic name creates a topic.
+
+use super::{Check, Rule};
+use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
+use crate::diagnostic::{Code, Severity};
+
+pub(crate) const CODE: Code = Code { number: 333, name: "topics-by-mistake" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Setting(&AUTO_CREATE)], suppresses: &[] };
+
+const AUTO_CREATE: HarmfulSetting = HarmfulSetting {
+    line: "autoCreateTopicEnable=true",
+    applies: |_| true,
+    severity: Severity::Info,
+    code: CODE,
+    message: "whoever misspells a topic makes a new one, on one broker only",
+    help: "set `autoCreateTopicEnable=false`, and make topics with `mqadmin updateTopic`",
+};

@@ -1,0 +1,19 @@
+//! `enableElectUncleanMaster=true`: a replica that is out of sync can become master.
+
+use super::{Check, Rule};
+use crate::analysis::lint::shared::harmful_setting::HarmfulSetting;
+use crate::diagnostic::{Code, Severity};
+
+pub(crate) const CODE: Code = Code { number: 413, name: "unclean-master" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Setting(&UNCLEAN_ELECTION)], suppresses: &[] };
+
+const UNCLEAN_ELECTION: HarmfulSetting = HarmfulSetting {
+    line: "enableElectUncleanMaster=true",
+    applies: |_| true,
+    severity: Severity::Warning,
+    code: CODE,
+    message: "acknowledged messages are lost: a broker that lacks them may become the master",
+    help: "take `enableElectUncleanMaster` out",
+};

@@ -1,0 +1,254 @@
+//! A config key that this RocketMQ version silently ignores.
+//!
+//! Sources:
+//! - RocketMQ 4.9.3, `common/.../MixAll.java`, lines 317-355: a key takes effect only if a setter of that name exists.
+
+use std::collections::BTreeSet;
+
+use super::{Check, LintContext, ModelCheck, Rule, Settings, broker_value_type};
+use crate::analysis::lint::shared::config_keys::{
+    ignored_severity, intended_key, is_same_key, key_prefix, newest_key, redacted_key,
+};
+use crate::cluster::model::{Model, Road};
+use crate::cluster::{ConfigEntry, KnownKeys, Role};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, Severity, say};
+use crate::rocketmq::Version;
+use crate::rocketmq::keys::{self, Absence, ConfigFile, Table, rename};
+
+pub(crate) const CODE: Code = Code { number: 302, name: "unknown-broker-key" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model: Some(ModelCheck::Model(check_model)),
+    manifests: &[Check::Line(check_line), Check::Global(check_unread_files)],
+    suppresses: &[],
+};
+
+/// Limits the work: the search for a similar key compares each unknown key with all known keys.
+const MAX_FINDINGS: usize = 1000;
+
+const CONFIG_FILES: [(ConfigFile, &str); 4] = [
+    (ConfigFile::Broker, "broker"),
+    (ConfigFile::NameServer, "name server"),
+    (ConfigFile::Controller, "controller"),
+    (ConfigFile::Proxy, "proxy"),
+];
+
+/// The version that renamed `mapedFileSize…` to `mappedFileSize…`. No other key was removed between 4.2.0 and the
+/// oldest key table.
+const MAPPED_RENAMED_IN: Version = Version::new(4, 5, 2);
+
+const REMOVE_HELP: &str = "remove the key";
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for brokers in &model.brokers {
+        let (Ok(keys), Ok(version), Ok(config)) = (&brokers.keys, &brokers.version, &brokers.config) else { continue };
+        // `rmq` writes derived keys itself, with the names that the version expects.
+        let is_derived = |key: &str| model.road == Road::Values && crate::values::is_derived_key(key);
+        // 5.3.2 reads this key, but is checked against the key list of 5.3.0.
+        let is_newer = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
+        let is_known = |key: &str| is_derived(key) || is_newer(key) || keys.table.broker_key(key).is_some();
+        let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key);
+        for entry in config.iter().filter(is_unknown).take(MAX_FINDINGS) {
+            diagnostics.push(match model.road {
+                Road::Values => values_finding(*keys, **version, entry),
+                Road::Manifests => manifests_finding(*keys, **version, entry, config),
+            });
+        }
+    }
+}
+
+fn finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
+    let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
+    let message = say!("`{}` is no broker key of RocketMQ {}", key, table);
+    if keys.exact {
+        return entry.key.finding(severity, CODE, message);
+    }
+    entry.key.warning(CODE, message).note(say!("no key list for {}; checked against {}", version, table))
+}
+
+fn values_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
+    let finding = finding(Severity::Error, keys, version, entry)
+        .note("RocketMQ ignores keys that it does not know, without a word in its log");
+    finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
+        (Some(absence), None) => {
+            say!("`{}` {}: take it out, or change `version`", entry.key.value, describe_absence(absence))
+        }
+        (_, Some(name)) => Sentence::suggestion(name),
+        (None, None) => "take it out; a key of a custom image goes into `broker.configUnchecked`".into(),
+    })
+}
+
+fn manifests_finding(keys: KnownKeys, version: Version, entry: &ConfigEntry, config: &[ConfigEntry]) -> Diagnostic {
+    let (absence, intended) = (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key));
+    let severity = ignored_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
+    finding(severity, keys, version, entry).help(match (absence, intended) {
+        (_, Some(name)) => Sentence::suggestion(name),
+        (Some(Absence::Until(first)), None) => say!("remove the key, or upgrade to RocketMQ {} or later", first),
+        (_, None) => "remove the key".into(),
+    })
+}
+
+/// Returns the key to write instead: the name that this version has for it, or the correct spelling.
+fn replacement_key(keys: KnownKeys, key: &str) -> Option<&'static str> {
+    if let Some(rename) = rename(ConfigFile::Broker, key) {
+        return [rename.old, rename.new].into_iter().find(|name| keys.table.broker_key(name).is_some());
+    }
+    if keys.table.absence(ConfigFile::Broker, key).is_some() || must_not_be_renamed(key) {
+        return None;
+    }
+    intended_key(keys.table, ConfigFile::Broker, key)
+}
+
+/// Up to 4.4, `mapped` was spelt `maped`. Correcting such a key would activate it, and a broker whose existing files
+/// have another size does not start.
+fn must_not_be_renamed(key: &str) -> bool {
+    key.starts_with("mapedFileSize")
+}
+
+/// Returns why a version does not read a key, as a clause without its subject.
+pub(crate) fn describe_absence(absence: Absence) -> Sentence {
+    match absence {
+        Absence::Until(version) => say!("exists from {} on", version),
+        Absence::Since(version) => say!("is gone since {}", version),
+    }
+}
+
+/// Checks a line that the model checks did not cover. The value of a known key goes to `broker-value-type`.
+fn check_line(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (file, name) = (settings.file_kind(), entry.key.as_str());
+    if settings.is_checked_by_model {
+        return None;
+    }
+    if name.starts_with("mapedFileSize")
+        || (name.starts_with("mappedFileSizeCo") && settings.version.is_some_and(|version| version < MAPPED_RENAMED_IN))
+    {
+        return check_mapped_spelling(settings.version, entry);
+    }
+    // A name server with an embedded controller has one file for both.
+    let is_embedded = settings.get("enableControllerInNamesrv").is_some();
+    let embedded =
+        || [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key(file, name));
+    let Some(key) = newest_key(file, name).or_else(|| is_embedded.then(embedded)?) else {
+        return if is_relaxed_proxy_key(settings, name) { None } else { Some(unknown_key_finding(settings, entry)) };
+    };
+    check_renamed(settings, entry)
+        .or_else(|| check_other_version(settings, entry))
+        .or_else(|| broker_value_type::check_config_value(&key, &entry.value, settings.version))
+}
+
+/// Checks mounted files that no server reads, so that fixing the command does not reveal further findings.
+fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    let mut seen = BTreeSet::new();
+    for server in context.servers.iter().filter(|server| !server.part.can_read_mounted) {
+        let unread = server
+            .part
+            .mounted
+            .iter()
+            .filter(|id| context.inventory.readers(**id).next().is_none() && seen.insert(**id));
+        for text in unread.filter_map(|id| context.inventory.file(*id)) {
+            let file = Settings {
+                version: server.settings.version,
+                ..Settings::from_file(context.sources, server.role, text)
+            };
+            findings.extend(file.entries.iter().filter_map(|entry| check_line(&file, entry)));
+        }
+    }
+}
+
+fn check_mapped_spelling(version: Option<Version>, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (key, is_old) = (redacted_key(&entry.key, &entry.value), must_not_be_renamed(&entry.key));
+    let message = match version {
+        Some(version) if version < MAPPED_RENAMED_IN && is_old => return None,
+        Some(version) if version < MAPPED_RENAMED_IN => {
+            say!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_RENAMED_IN)
+        }
+        _ => say!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_RENAMED_IN),
+    };
+    Some(entry.key.warning(CODE, message).help(REMOVE_HELP))
+}
+
+/// Up to 5.3.3, a proxy ignores case, `_` and `-` in its keys.
+fn is_relaxed_proxy_key(settings: &Settings, name: &str) -> bool {
+    let is_early =
+        settings.role == Role::Proxy && settings.version.is_none_or(|version| version < Version::new(5, 4, 0));
+    let table = settings.version.and_then(|version| keys::for_version(version).table()).or_else(|| Table::all().last());
+    is_early
+        && !name.contains('.')
+        && table.is_some_and(|table| table.keys(ConfigFile::Proxy).any(|known| is_same_key(known.name, name)))
+}
+
+/// Reports a key that this version reads under another name. An unknown version counts as a current one.
+fn check_renamed(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (key, rename) = (entry.key.as_str(), keys::rename(settings.file_kind(), &entry.key)?);
+    let (message, name) = match settings.version.is_none_or(|version| version >= rename.since) {
+        true if key == rename.old => {
+            (say!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
+        }
+        false if key == rename.new => {
+            (say!("`{}` is ignored: before RocketMQ {} its name is `{}`", key, rename.since, rename.old), rename.old)
+        }
+        _ => return None,
+    };
+    let help = if settings.get(name).is_some() { REMOVE_HELP.into() } else { say!("write `{}`", name) };
+    Some(entry.key.warning(CODE, message).help(help))
+}
+
+/// Reports a key that only other versions have.
+fn check_other_version(settings: &Settings, entry: &ConfigEntry) -> Option<Diagnostic> {
+    let (file, key, version) = (settings.file_kind(), entry.key.as_str(), settings.version?);
+    let table = keys::for_version(version)
+        .table()
+        .or_else(|| Table::all().find(|oldest| oldest.version().major == version.major))?;
+    // `versions-apart` reports a server that does not exist in this version.
+    if table.key(file, key).is_some() || is_relaxed_proxy_key(settings, key) || table.keys(file).next().is_none() {
+        return None;
+    }
+    if let Some(exact) = table.keys(file).find(|known| known.name.eq_ignore_ascii_case(key)) {
+        return Some(wrong_case_finding(settings, entry, exact.name));
+    }
+    let (message, help) = match table.absence(file, key)? {
+        // A key can be older than the first table that has it.
+        Absence::Until(first) if first.major == version.major && table.version() != version => return None,
+        Absence::Until(first) => (
+            say!("`{}` is ignored: it was added in RocketMQ {}", key, first),
+            say!("remove the key, or upgrade to RocketMQ {} or later", first),
+        ),
+        Absence::Since(last) => {
+            let acl = "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers";
+            let help = if key == "enableACL" && settings.is_on(key) { acl } else { REMOVE_HELP };
+            (say!("`{}` is ignored: it was removed in RocketMQ {}", key, last), help.into())
+        }
+    };
+    Some(entry.key.warning(CODE, message).help(help))
+}
+
+fn wrong_case_finding(settings: &Settings, entry: &ConfigEntry, name: &str) -> Diagnostic {
+    let severity = ignored_severity(settings.file_kind(), Some(name), entry, settings);
+    let message = say!("`{}` is ignored: keys are case-sensitive", entry.key.value);
+    entry.key.finding(severity, CODE, message).help(say!("write `{}`", name))
+}
+
+/// Reports a key that no version reads from this file.
+fn unknown_key_finding(settings: &Settings, entry: &ConfigEntry) -> Diagnostic {
+    let (file, key) = (settings.file_kind(), entry.key.as_str());
+    let intended = Table::all().last().and_then(|table| intended_key(table, file, key));
+    if let Some(name) = intended.filter(|name| name.eq_ignore_ascii_case(key)) {
+        return wrong_case_finding(settings, entry, name);
+    }
+    if let Some((other, server_name)) = CONFIG_FILES.iter().find(|(other, _)| newest_key(*other, key).is_some()) {
+        // Name servers and controllers often get a copy of the broker's config file.
+        let is_copy = *other == ConfigFile::Broker && matches!(settings.role, Role::NameServer | Role::Controller);
+        let severity = ignored_severity(*other, (!is_copy).then_some(key), entry, settings);
+        let message = say!("`{}` is ignored here: only the {} reads it", key, Sentence::from(*server_name));
+        return entry.key.finding(severity, CODE, message).help("move it to the config file of that server");
+    }
+    let redacted = redacted_key(key, &entry.value);
+    let message = if key_prefix(key) == key {
+        say!("`{}` is ignored: RocketMQ 4.9 and later have no such key", redacted)
+    } else {
+        say!("`{}` is ignored: it contains a character that no key has", redacted)
+    };
+    let finding = entry.key.finding(ignored_severity(file, intended, entry, settings), CODE, message);
+    finding.help(intended.map_or_else(|| REMOVE_HELP.into(), Sentence::suggestion))
+}

@@ -1,0 +1,89 @@
+//! A replicated mode on a version that does not support it, loses topics with it, or is untested.
+//!
+//! Sources:
+//! - apache/rocketmq#9984, fixed in 5.5.0.
+//! - apache/rocketmq#6926, fixed in 5.1.3.
+//! - RocketMQ 5.1.0, `store/.../autoswitch/AutoSwitchHAClient.java`, `HANDSHAKE_SIZE`.
+//! - itboon/rocketmq-helm#33: topics were lost after a failover.
+
+use super::{ModelCheck, Rule};
+use crate::analysis::lint::shared::data_loss_severity;
+use crate::cluster::model::{Brokers, Model, Road};
+use crate::cluster::{Advertised, Fact};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, say};
+use crate::rocketmq::Version;
+use crate::values::Mode;
+
+pub(crate) const CODE: Code = Code { number: 405, name: "version-unfit" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+
+fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    for brokers in &model.brokers {
+        let (Ok(mode @ (Mode::Controller | Mode::Replicated)), Ok(version)) = (&brokers.mode, &brokers.version) else {
+            continue;
+        };
+        let finding =
+            check_address_length(model, brokers, *mode, version).or_else(|| check_version(model, *mode, version));
+        if let Some(finding) = finding {
+            diagnostics.push(finding);
+        }
+    }
+}
+
+/// In controller mode, old versions limit a replica's address to 50 bytes. The DNS name of a Pod is always longer.
+fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
+    let advertises_dns_name = brokers.advertised.as_ref().is_ok_and(|advertised| **advertised == Advertised::Service);
+    let applies = mode == Mode::Controller && model.road == Road::Values && advertises_dns_name;
+    (applies && version.is_v5() && !version.copies_under_long_names()).then(|| {
+        version
+            .finding(
+                data_loss_severity(model),
+                CODE,
+                say!("replicas of RocketMQ {} never copy a message here", **version),
+            )
+            .note("before 5.1.1 they must tell the master their address in 50 bytes, and the name of a Pod is longer")
+            .help("set `version: 5.5.0`")
+    })
+}
+
+fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
+    let (is_values, number) = (model.road == Road::Values, version.value);
+    let subject = if is_values { format!("`mode: {}`", mode.word()) } else { "a group with copies".to_owned() };
+    if !number.is_v5() {
+        // Third-party manifests may use the master-slave replication of 4.9, which is valid.
+        return is_values.then(|| {
+            version
+                .error(CODE, say!("{} needs RocketMQ 5, and this is {}", subject, number))
+                .note("in 4.9 it is `mode: dledger` that elects another leader")
+                .help("set `mode: dledger`, or `version: 5.5.0` for a new cluster")
+        });
+    }
+    if mode == Mode::Controller && !number.starts_under_controllers() {
+        return Some(
+            version
+                .error(CODE, say!("brokers of RocketMQ {} do not start under controllers", number))
+                .note("they end with a NullPointerException (apache/rocketmq issue 6926)")
+                .help(model.road.sentence("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
+        );
+    }
+    if number.replicas_lose_topics() {
+        return Some(
+            version
+                .finding(data_loss_severity(model), CODE, say!("{} loses topics on RocketMQ {}", subject, number))
+                .note("replicas of 5.3.2 to 5.4.0 delete all topics and consumer groups each time they copy them, and one that becomes master just then has none")
+                .help(model.road.sentence(
+                    "set `version: 5.5.0`; for a cluster that may lose topics, set `acceptKnownDataLoss: true`",
+                    "take RocketMQ 5.5.0 or later",
+                )),
+        );
+    }
+    // Manifests get no such warning: their cluster may run well on a version that we have not tested.
+    (is_values && number < Version::new(5, 5, 0)).then(|| {
+        version
+            .warning(CODE, say!("{} was never tried on RocketMQ {}", subject, number))
+            .note("from 5.5.0 on, masters were killed under load and nothing that was acknowledged was lost")
+            .help("set `version: 5.5.0`")
+    })
+}

@@ -1,0 +1,51 @@
+//! Components whose versions are incompatible.
+
+use super::{Check, LintContext, Rule, Server};
+use crate::analysis::discovery::Program;
+use crate::cluster::Role;
+use crate::diagnostic::{Code, Diagnostic, Severity, say};
+
+pub(crate) const CODE: Code = Code { number: 332, name: "versions-apart" };
+
+pub(super) const RULE: Rule =
+    Rule { code: CODE, model: None, manifests: &[Check::Server(Role::ALL, check_versions)], suppresses: &[] };
+
+fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    let (image, version) = (server.container.image.as_ref()?, server.version()?);
+    let brokers = context.in_namespace(server.namespace(), Role::Broker);
+    let broker_version = |is_v5: bool| {
+        brokers.iter().filter_map(|broker| broker.settings.version).find(|broker| broker.is_v5() == is_v5)
+    };
+    let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);
+    let (severity, message) = match server.role {
+        Role::Proxy | Role::Broker if !version.is_v5() && image.is_official() && has_proxy => {
+            (Severity::Error, say!("the container ends at once: RocketMQ {} has no proxy", version))
+        }
+        Role::Controller if !version.is_v5() && image.is_official() => {
+            (Severity::Error, say!("the container ends at once: RocketMQ {} has no controller", version))
+        }
+        Role::Proxy if version.is_v5() && broker_version(false).is_some() => (
+            Severity::Error,
+            "no client that speaks gRPC gets messages: brokers of RocketMQ 4 do not know what proxies ask".into(),
+        ),
+        Role::Console if version.major < 2 && image.name.contains("dashboard") && broker_version(true).is_some() => (
+            Severity::Warning,
+            say!("dashboard {} knows no brokers of RocketMQ 5: some of its pages stay empty", version),
+        ),
+        Role::NameServer if image.is_official() => (
+            Severity::Warning,
+            say!(
+                "name servers of RocketMQ {} and brokers of {} were never made for each other",
+                version,
+                broker_version(!version.is_v5())?
+            ),
+        ),
+        _ => return None,
+    };
+    let help = match server.role {
+        Role::Console => "take dashboard 2.1.0 or later",
+        _ if has_proxy || server.role == Role::Controller => "take RocketMQ 5 for all servers",
+        _ => "take the version of the brokers",
+    };
+    Some(image.finding(severity, CODE, message).help(help))
+}

@@ -1,0 +1,83 @@
+//! Keys that RocketMQ ignores in a third-party config file: which key was intended, and how severe its loss is.
+
+use crate::cluster::ConfigEntry;
+use crate::diagnostic::redact::MASK;
+use crate::diagnostic::{Severity, nearest};
+use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, Table};
+
+/// The keys for identity, addresses, storage, replication and access control. All other keys are only tuning.
+const ESSENTIAL: &str = "\
+brokerClusterName brokerName brokerId brokerRole rocketMQClusterName proxyMode \
+brokerIP1 brokerIP2 listenPort haListenPort namesrvAddr grpcServerPort remotingListenPort remotingAccessAddr \
+useEndpointPortFromRequest \
+storePathRootDir storePathCommitLog controllerStorePath flushDiskType fileReservedTime maxMessageSize messageDelayLevel \
+enableDLegerCommitLog dLegerGroup dLegerPeers dLegerSelfId enableControllerMode controllerAddr enableControllerInNamesrv \
+controllerDLegerGroup controllerDLegerPeers controllerDLegerSelfId allAckInSyncStateSet inSyncReplicas minInSyncReplicas \
+aclEnable enableACL authenticationEnabled authorizationEnabled brokerPermission autoCreateTopicEnable \
+autoCreateSubscriptionGroup tlsTestModeEnable tlsKeyPath tlsCertPath";
+
+/// Returns the definition of a key in the newest version that has it.
+pub(crate) fn newest_key(file: ConfigFile, name: &str) -> Option<Key> {
+    Table::all().filter_map(|table| table.key(file, name)).last()
+}
+
+/// Returns true if two keys differ only in case and in separators, such as `BROKER_IP1` and `brokerIP1`.
+pub(crate) fn is_same_key(left: &str, right: &str) -> bool {
+    fn normalized(key: &str) -> impl Iterator<Item = u8> {
+        key.bytes().filter(|byte| !b"._-".contains(byte)).map(|byte| byte.to_ascii_lowercase())
+    }
+    normalized(left).eq(normalized(right))
+}
+
+/// Returns `key` up to its first invalid character. The rest may be a value, as after a full-width `＝`.
+pub(crate) fn key_prefix(key: &str) -> &str {
+    key.split(|ch: char| !ch.is_ascii_alphanumeric() && !"._-".contains(ch)).next().unwrap_or_default()
+}
+
+/// Returns `key` in a form that is safe to print. An unknown key without a value may be a line-wrapped password.
+pub(crate) fn redacted_key(key: &str, value: &str) -> String {
+    let is_known = |file| Table::all().last().and_then(|table| intended_key(table, file, key)).is_some();
+    let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
+    if value.trim_matches('=').is_empty() && !files.into_iter().any(is_known) {
+        return MASK.to_owned();
+    }
+    let prefix = key_prefix(key);
+    if prefix == key { key.to_owned() } else { format!("{prefix}…") }
+}
+
+/// Returns the known key that `key` is probably a typo of.
+pub(crate) fn intended_key(table: Table, file: ConfigFile, key: &str) -> Option<&'static str> {
+    let (key, names): (_, Vec<&str>) = (key_prefix(key), table.keys(file).map(|known| known.name).collect());
+    names.iter().copied().find(|name| is_same_key(name, key)).or_else(|| nearest(key, names))
+}
+
+/// Returns an error only if an essential setting is lost: the value is not the default, and no other line sets the key.
+pub(crate) fn ignored_severity(
+    file: ConfigFile,
+    intended: Option<&str>,
+    entry: &ConfigEntry,
+    config: &[ConfigEntry],
+) -> Severity {
+    let is_lost = |intended: &str| {
+        let is_default = newest_key(file, intended).is_some_and(|key| {
+            matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
+        });
+        let is_set = intended != entry.key.value && config.iter().any(|other| other.key.value == intended);
+        !is_default && !is_set
+    };
+    let essential = intended.filter(|intended| ESSENTIAL.split(' ').any(|key| key == *intended));
+    if essential.is_some_and(is_lost) { Severity::Error } else { Severity::Warning }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_essential_key_exists() {
+        let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
+        for key in ESSENTIAL.split(' ') {
+            assert!(files.iter().any(|file| newest_key(*file, key).is_some()), "{key}");
+        }
+    }
+}

@@ -1,0 +1,13 @@
+//! Exposure of the RocketMQ Dashboard.
+
+use crate::analysis::lint::context::LintContext;
+use crate::analysis::lint::server::Server;
+use crate::cluster::Role;
+
+pub(crate) const DASHBOARDS: &[Role] = &[Role::Console];
+
+/// Returns true if an Ingress or a Service makes `server` reachable from outside the Kubernetes cluster.
+pub(crate) fn is_exposed(context: &LintContext<'_>, server: &Server<'_>) -> bool {
+    context.inventory.services_of(server.workload).any(|service| service.door().is_some())
+        || context.inventory.ingress_to(server.workload).is_some()
+}

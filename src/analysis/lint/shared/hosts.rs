@@ -1,0 +1,140 @@
+//! Host names, and how the cluster DNS resolves them.
+
+use std::net::IpAddr;
+
+use crate::analysis::lint::context::LintContext;
+use crate::analysis::lint::server::Server;
+use crate::diagnostic::{Sentence, Severity, say};
+
+/// The severity, message and help of a finding.
+pub(crate) type Problem = (Severity, Sentence, Sentence);
+
+pub(crate) fn is_ip_address(host: &str) -> bool {
+    host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
+}
+
+pub(crate) fn is_loopback(host: &str) -> bool {
+    let host = host.trim_matches(['[', ']']);
+    host.eq_ignore_ascii_case("localhost")
+        || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback() || address.is_unspecified())
+}
+
+/// Returns true for a placeholder that was not replaced by a host: `x.x.x.x`, `<your IP>`, `{公网IP}`, `NODE_IP`.
+pub(crate) fn is_placeholder(host: &str) -> bool {
+    let lower = host.to_ascii_lowercase();
+    let is_name = host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_:[]".contains(&byte));
+    let is_constant_name = host.contains('_') && host == host.to_ascii_uppercase();
+    let segments: Vec<&str> = lower.split('.').collect();
+    let is_masked = |segment: &&str| !segment.is_empty() && segment.bytes().all(|byte| byte == b'x');
+    let is_address =
+        segments.len() == 4 && segments.iter().all(|segment| is_masked(segment) || segment.parse::<u8>().is_ok());
+    !is_name
+        || is_constant_name
+        || (is_address && segments.iter().any(is_masked))
+        || ["your-", "your_", "changeme"].iter().any(|prefix| lower.starts_with(prefix))
+}
+
+/// The in-cluster DNS name of a Service or of a StatefulSet Pod.
+pub(crate) struct DnsName<'a> {
+    pub(crate) pod: Option<&'a str>,
+    pub(crate) service: &'a str,
+    pub(crate) namespace: Option<&'a str>,
+}
+
+impl<'a> DnsName<'a> {
+    /// Returns `None` for an IP address, and for a name that may be external.
+    pub(crate) fn parse(context: &LintContext<'_>, own_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
+        let is_service = |name| context.service(None, name).is_some();
+        let is_pod = |pod: &str, namespace, service| {
+            let set = pod.rsplit_once('-').and_then(|(name, _)| context.stateful_set(namespace, name));
+            set.is_some_and(|set| {
+                set.ordinal(pod).is_some()
+                    && (namespace.is_some() || set.service_name.as_ref().is_some_and(|name| name.value == service))
+            })
+        };
+        let (pod, service, namespace) = match *host.split('.').collect::<Vec<&str>>() {
+            _ if is_ip_address(host) => return None,
+            [service] => (None, service, own_namespace),
+            [service, namespace, "svc", ..] => (None, service, Some(namespace)),
+            [pod, service, namespace, "svc", ..] => (Some(pod), service, Some(namespace)),
+            [pod, service] if (is_service(service) || is_pod(pod, None, service)) && !is_service(pod) => {
+                (Some(pod), service, own_namespace)
+            }
+            [service, namespace]
+                if is_service(service)
+                    && !["com", "net", "org", "cn", "io", "local", "internal"].contains(&namespace) =>
+            {
+                (None, service, Some(namespace))
+            }
+            [pod, service, namespace]
+                if is_service(service)
+                    || (is_pod(pod, Some(namespace), service) && own_namespace == Some(namespace)) =>
+            {
+                (Some(pod), service, Some(namespace))
+            }
+            _ => return None,
+        };
+        Some(Self { pod, service, namespace })
+    }
+}
+
+/// Returns true if the Pod can resolve names without the cluster DNS.
+fn has_custom_dns(server: &Server<'_>) -> bool {
+    server.pod.get("hostAliases").is_some() || server.pod.get("dnsConfig").is_some()
+}
+
+/// Returns why `host`, which names a Pod in the manifests, does not resolve to that Pod.
+pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<Problem> {
+    if has_custom_dns(server) {
+        return None;
+    }
+    let name = DnsName::parse(context, server.namespace(), host)?;
+    let pod = name.pod.unwrap_or(name.service);
+    if !name.pod.is_some() && context.service(None, pod).is_some() {
+        return None;
+    }
+    let (set, _) = pod.rsplit_once('-')?;
+    let in_namespace = context.stateful_set(name.namespace, set);
+    let workload = in_namespace.or_else(|| context.stateful_set(server.namespace(), set))?;
+    let (ordinal, service) = (workload.ordinal(pod)?, &workload.service_name.as_ref()?.value);
+    let correct_name = match &workload.identity.namespace {
+        Some(namespace) => format!("{pod}.{service}.{namespace}.svc"),
+        None => format!("{pod}.{service}"),
+    };
+    // If the input has no Services, each Pod may have its own Service elsewhere.
+    let is_wrong = name.pod.map_or(!context.inventory.services.is_empty(), |_| name.service != service);
+    if ordinal >= workload.count() {
+        // Only a warning, because the other addresses in the list can still respond.
+        return Some((
+            Severity::Warning,
+            say!("there is no Pod `{}`, as only {} run", pod, workload.count()),
+            "list those that run".into(),
+        ));
+    }
+    (is_wrong || in_namespace.is_none()).then(|| {
+        (Severity::Error, say!("`{}` is not the name of this Pod in the DNS", host), say!("write `{}`", correct_name))
+    })
+}
+
+/// Returns why the Service name `host` does not resolve. Applies only if the input contains a Service of `server`.
+pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<Problem> {
+    if !host.contains(".svc") || has_custom_dns(server) {
+        return None;
+    }
+    let name = DnsName::parse(context, server.namespace(), host)?;
+    let own_service = context.inventory.services_of(server.workload).next()?;
+    let is_elsewhere =
+        name.namespace != server.namespace() && context.service(server.namespace(), name.service).is_none();
+    // `service-name-missing` reports a `serviceName` without a Service.
+    let set = name.pod.and_then(|pod| context.stateful_set(name.namespace, pod.rsplit_once('-')?.0));
+    if is_elsewhere || set.is_some() || context.service(name.namespace, name.service).is_some() {
+        return None;
+    }
+    let reason =
+        say!("there is no Service `{}` in the namespace `{}`", name.service, name.namespace.unwrap_or_default());
+    Some((
+        Severity::Error,
+        reason,
+        say!("write a name that exists; the Service of these Pods is `{}`", own_service.identity),
+    ))
+}

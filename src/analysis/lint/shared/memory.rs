@@ -1,0 +1,41 @@
+//! Memory requirements of JVMs.
+
+use crate::cluster::{Fact, Jvm, Resources};
+
+pub(crate) const GIB: u64 = 1 << 30;
+
+/// Returns the memory limit in bytes, if there is one.
+pub(crate) fn limit(resources: &Resources) -> Option<Fact<u64>> {
+    resources.limits.get("memory").map(|limit| limit.with(limit.units()))
+}
+
+/// The minimum that a JVM uses in addition to heap and direct memory.
+///
+/// Measured on a name server with a fully touched 128 MiB heap, the serial collector and Java 17: 67 MiB on RocketMQ
+/// 4.9.7, 93 MiB on 5.5.0.
+const MIN_OVERHEAD: u64 = 64 << 20;
+
+/// Returns the bytes that a JVM certainly uses once heap and direct memory are full.
+pub(crate) fn minimum_usage(jvm: &Jvm) -> u64 {
+    heap_and_direct(jvm).saturating_add(MIN_OVERHEAD)
+}
+
+/// Returns the bytes that a JVM needs: heap and direct memory, plus an overhead of 20 % and at least 64 MiB.
+pub(crate) fn expected_usage(jvm: &Jvm) -> u64 {
+    let memory = heap_and_direct(jvm);
+    memory.saturating_add((memory / 5).max(MIN_OVERHEAD))
+}
+
+fn heap_and_direct(jvm: &Jvm) -> u64 {
+    jvm.heap.saturating_add(jvm.direct.as_ref().map_or(0, |direct| direct.value))
+}
+
+/// Formats bytes in `Gi` if that is exact, and otherwise like [`format_mebibytes`].
+pub(crate) fn format_size(bytes: u64) -> String {
+    if bytes > 0 && bytes.is_multiple_of(1 << 30) { format!("{}Gi", bytes >> 30) } else { format_mebibytes(bytes) }
+}
+
+/// Rounds up to MiB. Less than 1 MiB is shown in bytes, so that the user notices the missing suffix.
+pub(crate) fn format_mebibytes(bytes: u64) -> String {
+    if bytes < 1 << 20 { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(1 << 20)) }
+}

@@ -1,0 +1,43 @@
+//! Code that several rules use.
+
+pub(super) mod acl;
+pub(super) mod brokers;
+pub(super) mod config_keys;
+pub(super) mod dashboards;
+pub(super) mod harmful_setting;
+pub(super) mod hosts;
+pub(super) mod memory;
+pub(super) mod name_servers;
+pub(super) mod ports;
+pub(super) mod programs;
+pub(super) mod raft;
+
+use super::context::LintContext;
+use super::server::Server;
+use super::settings::{Completeness, Settings};
+use crate::cluster::Role;
+use crate::cluster::model::Model;
+use crate::diagnostic::Severity;
+
+pub(super) const BROKERS: &[Role] = &[Role::Broker];
+
+/// The roles that RocketMQ's start scripts launch.
+pub(super) const SERVERS: &[Role] = &[Role::NameServer, Role::Broker, Role::Controller, Role::Proxy];
+
+/// Returns the severity of a finding about message loss: an error, unless `acceptKnownDataLoss` is set.
+pub(super) fn data_loss_severity(model: &Model) -> Severity {
+    if model.accepts_data_loss { Severity::Warning } else { Severity::Error }
+}
+
+/// Returns the config of each Pod, if each Pod of `server` has its own file.
+pub(super) fn per_pod_configs<'s>(
+    context: &'s LintContext<'_>,
+    server: &'s Server<'_>,
+) -> impl Iterator<Item = Settings> {
+    let files = if server.settings.completeness == Completeness::PerPod { server.part.files() } else { &[] };
+    files.iter().filter_map(|id| context.inventory.file(*id)).map(|text| Settings {
+        version: server.settings.version,
+        is_checked_by_model: server.settings.is_checked_by_model,
+        ..Settings::from_file(context.sources, server.role, text)
+    })
+}

@@ -1,0 +1,72 @@
+//! The ports on which the containers of a Pod listen.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::lint::context::LintContext;
+use crate::analysis::lint::server::Server;
+use crate::cluster::Role;
+use crate::diagnostic::Sentence;
+use crate::rocketmq::{Version, ports};
+
+/// Returns `None` if the ports are unknown.
+fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec<u16>> {
+    // Java agents and debuggers open additional ports.
+    if server.environment.mentions(&["-javaagent", "jmxremote", "jdwp", "server.port"]) || server.environment.has_more {
+        return None;
+    }
+    if server.role == Role::Console {
+        // Third-party images with similar names may use other ports.
+        let is_image = |name: &str| server.image().is_some_and(|image| image.reference.contains(name));
+        let is_old = is_image("styletang/rocketmq-console-ng") || is_image("apacherocketmq/rocketmq-console");
+        if !is_old && !is_image("apacherocketmq/rocketmq-dashboard") {
+            return None;
+        }
+        let port = if is_old || server.version()? < Version::new(2, 1, 0) { 8080 } else { 8082 };
+        let has_custom_port =
+            server.environment.variables.iter().any(|variable| variable.name.to_ascii_uppercase().ends_with("PORT"));
+        return (!has_custom_port && server.container.mounts.is_empty()).then(|| vec![port]);
+    }
+    if server.role == Role::Proxy
+        && server.uses_official_scripts()
+        && server.container.mounts.is_empty()
+        && !server.program()?.is_broker_with_proxy()
+    {
+        return Some(vec![ports::PROXY_REMOTING, ports::PROXY_GRPC]);
+    }
+    let ordinals = 0..u32::try_from(server.part.files().len().max(1)).ok()?;
+    let per_pod: Vec<_> =
+        ordinals.map(|ordinal| context.inventory.listens(server.part, ordinal)).collect::<Option<_>>()?;
+    Some(per_pod.into_iter().flatten().map(|(_, port)| port).collect())
+}
+
+fn has_only_rocketmq_containers(context: &LintContext<'_>, server: &Server<'_>) -> bool {
+    server.pod.containers().all(|container| context.in_same_pod(server).any(|other| other.runs_in(container)))
+}
+
+/// Returns all ports on which the Pod of `server` listens, or `None` if an unknown process may listen too.
+pub(crate) fn pod_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<BTreeSet<u16>> {
+    let per_server: Vec<Vec<u16>> =
+        context.in_same_pod(server).map(|other| listening_ports(context, other)).collect::<Option<_>>()?;
+    has_only_rocketmq_containers(context, server).then(|| per_server.into_iter().flatten().collect())
+}
+
+/// Returns whether the Pod of `server` listens on `port`, or `None` if that is unknown.
+pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port: u16) -> Option<bool> {
+    if let Some(open) = pod_ports(context, server) {
+        return Some(open.contains(&port));
+    }
+    // Even if the config is unknown, assume that no server uses the default port of another role.
+    let role = [(ports::NAME_SERVER, Role::NameServer), (ports::BROKER, Role::Broker)]
+        .iter()
+        .find(|(default_port, _)| *default_port == port)?
+        .1;
+    let is_certain = has_only_rocketmq_containers(context, server)
+        && context.in_same_pod(server).all(|other| other.program().is_some() && other.role != Role::Proxy);
+    let has_role = context.has_in_pod(server, role);
+    (has_role || is_certain).then_some(has_role)
+}
+
+/// Describes the effect of a probe that always fails.
+pub(crate) fn probe_failure_effect(probe: &str) -> Sentence {
+    if probe == "readinessProbe" { "the Pod never becomes ready" } else { "the Pod is restarted for ever" }.into()
+}

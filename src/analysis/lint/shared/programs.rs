@@ -1,0 +1,52 @@
+//! Finds calls to RocketMQ programs at the wrong path. Official images keep them in one directory, which is not in
+//! `PATH`.
+
+use crate::analysis::discovery::volume::{self, absolute, is_plain};
+use crate::analysis::discovery::{Image, is_shell, shell};
+use crate::analysis::lint::server::Server;
+use crate::yaml::Node;
+
+/// Returns the RocketMQ directory of an official image. If the tag has no version, the working directory decides.
+pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
+    server.home().or_else(|| {
+        if !server.image().is_some_and(Image::is_official) || server.container_spec.get("workingDir").is_some() {
+            return None;
+        }
+        server.container.starts_in.as_ref()?.strip_suffix("/bin").map(str::to_owned)
+    })
+}
+
+/// Returns the path with which a command calls `program`, if the image has no such file.
+pub(crate) fn find_broken_call<'a>(
+    server: &Server<'_>,
+    home: &str,
+    program: &str,
+    script: Option<&str>,
+    args: impl Iterator<Item = &'a Node>,
+) -> Option<String> {
+    if server.environment.mentions(&["PATH"]) || server.environment.get("PATH").is_some() || server.has_custom_scripts()
+    {
+        return None;
+    }
+    let commands: Vec<Vec<String>> = match script {
+        Some(script) => shell::read(script).commands.into_iter().map(|command| command.words).collect(),
+        None => vec![args.filter_map(Node::as_str).map(str::to_owned).collect()],
+    };
+    let mut directory = server.container.starts_in.clone();
+    for command in &commands {
+        directory = volume::entered(directory, command);
+        for (index, word) in command.iter().enumerate() {
+            if word.rsplit('/').next() != Some(program) || !is_plain(word) {
+                continue;
+            }
+            let uses_path_lookup = !word.contains('/') && !command.iter().take(index).any(|word| is_shell(word));
+            let resolved = if uses_path_lookup { None } else { Some(absolute(word, directory.as_deref())?) };
+            let is_mounted =
+                resolved.as_ref().is_some_and(|path| volume::mount_of(&server.container.mounts, path).is_some());
+            if !is_mounted && resolved != Some(format!("{home}/bin/{program}")) {
+                return Some(word.clone());
+            }
+        }
+    }
+    None
+}

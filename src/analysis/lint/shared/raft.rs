@@ -1,0 +1,25 @@
+//! The peer lists of DLedger brokers and of controllers.
+
+use crate::analysis::lint::settings::{Settings, is_unexpanded};
+use crate::cluster::{ConfigEntry, Role};
+
+/// For brokers and for controllers: the key of the server's own ID, and the key of its peer list.
+const PEER_KEYS: [(&str, &str); 2] =
+    [("dLegerSelfId", "dLegerPeers"), ("controllerDLegerSelfId", "controllerDLegerPeers")];
+
+/// Returns the key of the server's own ID and its peer list, if the config makes the server a Raft peer.
+pub(crate) fn peer_list(file: &Settings) -> Option<(&'static str, &ConfigEntry)> {
+    let [broker_keys, controller_keys] = PEER_KEYS;
+    let (id_key, key) = match file.role {
+        Role::Broker if file.is_on("enableDLegerCommitLog") => broker_keys,
+        Role::Controller => controller_keys,
+        _ if file.is_on("enableControllerInNamesrv") => controller_keys,
+        _ => return None,
+    };
+    Some((id_key, file.get(key).filter(|peers| !is_unexpanded(&peers.value))?))
+}
+
+/// Returns the ID and address of each peer.
+pub(crate) fn split_peers(peers: &ConfigEntry) -> impl Iterator<Item = (&str, &str)> {
+    peers.value.split(';').filter_map(|peer| peer.trim().split_once('-'))
+}

@@ -1,0 +1,111 @@
+//! The tables that are derived from the list of rules at compile time.
+//!
+//! **Invariant:** no code reads `rules::ALL` at run time. A program links only the tables that it uses, so the first
+//! WebAssembly module of the web UI contains the model checks but not the manifest checks.
+
+use super::manifests::Check;
+use super::model::{ModelCheck, ModelRule};
+use super::rules::{self, Suppression};
+use super::run_order::RUN_ORDER;
+use crate::diagnostic::Code;
+
+/// The rules that have a model check, in the order of their codes.
+pub const MODEL_RULES: &[&ModelRule] = &MODEL_RULE_VALUES.each_ref();
+
+/// The codes of the rules that apply only to manifests and config files.
+pub const CODES: &[Code] = &manifest_only_codes();
+
+/// Every manifest check, in the order in which they run.
+pub(super) const MANIFEST_CHECKS: &[Check] = &manifest_checks();
+
+/// Every suppression, with the number of the rule that causes it.
+pub(super) const SUPPRESSIONS: &[(u16, Suppression)] = &suppressions();
+
+const MODEL_RULE_VALUES: [ModelRule; LENGTHS.model_rules] = model_rules();
+const LENGTHS: Lengths = lengths();
+
+/// Initializes the arrays below, before each element is overwritten.
+const NO_CODE: Code = Code { number: 0, name: "" };
+
+struct Lengths {
+    model_rules: usize,
+    manifest_checks: usize,
+    suppressions: usize,
+}
+
+/// A `for` loop over a slice, which a `const fn` cannot contain.
+macro_rules! const_for {
+    ($item:ident in $slice:expr => $body:block) => {
+        let mut rest = $slice;
+        while let [$item, tail @ ..] = rest {
+            rest = tail;
+            $body
+        }
+    };
+}
+
+const fn lengths() -> Lengths {
+    let mut lengths = Lengths { model_rules: 0, manifest_checks: 0, suppressions: 0 };
+    const_for!(rule in rules::ALL => {
+        lengths.model_rules += rule.model.is_some() as usize;
+        lengths.manifest_checks += rule.manifests.len();
+        lengths.suppressions += rule.suppresses.len();
+    });
+    lengths
+}
+
+const fn model_rules() -> [ModelRule; LENGTHS.model_rules] {
+    let (mut table, mut length) = ([ModelRule { code: NO_CODE, rule: ModelCheck::Model(|_, _| ()) }; _], 0);
+    const_for!(rule in rules::ALL => {
+        if let Some(check) = rule.model {
+            table[length] = ModelRule { code: rule.code, rule: check };
+            length += 1;
+        }
+    });
+    table
+}
+
+const fn manifest_only_codes() -> [Code; rules::ALL.len() - LENGTHS.model_rules] {
+    let (mut table, mut length) = ([NO_CODE; _], 0);
+    const_for!(rule in rules::ALL => {
+        if rule.model.is_none() {
+            table[length] = rule.code;
+            length += 1;
+        }
+    });
+    table
+}
+
+const fn manifest_checks() -> [Check; LENGTHS.manifest_checks] {
+    let (mut table, mut length) = ([Check::Global(|_, _| ()); _], 0);
+    // For each rule number, how many of its checks are already in the table.
+    let mut added = [0; 1000];
+    const_for!(number in RUN_ORDER => {
+        const_for!(rule in rules::ALL => {
+            if rule.code.number == *number {
+                let next = &mut added[*number as usize];
+                assert!(*next < rule.manifests.len(), "`RUN_ORDER` names a rule more often than it has checks");
+                table[length] = rule.manifests[*next];
+                (length, *next) = (length + 1, *next + 1);
+            }
+        });
+    });
+    const_for!(rule in rules::ALL => {
+        const_for!(check in rule.manifests.split_at(added[rule.code.number as usize]).1 => {
+            table[length] = *check;
+            length += 1;
+        });
+    });
+    table
+}
+
+const fn suppressions() -> [(u16, Suppression); LENGTHS.suppressions] {
+    let (mut table, mut length) = ([(0, Suppression::InFile(NO_CODE)); _], 0);
+    const_for!(rule in rules::ALL => {
+        const_for!(suppression in rule.suppresses => {
+            table[length] = (rule.code.number, *suppression);
+            length += 1;
+        });
+    });
+    table
+}

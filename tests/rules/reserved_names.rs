@@ -1,0 +1,105 @@
+//! Names in a Pod are unique: the values cannot reuse a container, variable, volume or mount path that `rmq` renders.
+
+use rmq::cluster::Role;
+use rmq::diagnostic::code;
+use rmq::diagnostic::source::{Sources, Span};
+use rmq::yaml::{self, Duplicates, Node};
+
+use crate::call::{read, render};
+
+/// Returns the names that a rendered Pod and its first container use, each as an item of the matching list in the
+/// values.
+fn items(pod: &Node) -> Vec<(&'static str, String)> {
+    let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
+    let texts = |node: &Node, list: &str, key: &str| -> Vec<String> {
+        let items = node.get(list).and_then(Node::as_sequence).unwrap_or_default();
+        items.iter().map(|item| item.get(key).unwrap().as_str().unwrap().to_owned()).collect()
+    };
+    let named = |name: String, rest: &str| format!("{{\"name\": \"{name}\"{rest}}}");
+    let name = container.get("name").unwrap().as_str().unwrap().to_owned();
+    let mut items = vec![("sidecars", named(name, ", \"image\": \"x\""))];
+    // `rmq` leaves this variable out if the user sets it.
+    let variables = texts(container, "env", "name").into_iter().filter(|name| name != "ROCKSDB_SHAREDLIB_DIR");
+    items.extend(variables.map(|name| ("extraEnv", named(name, ""))));
+    items.extend(texts(pod, "volumes", "name").into_iter().map(|name| ("extraVolumes", named(name, ""))));
+    // Skip the mounts in the RocketMQ directory, whose path depends on the version.
+    let mounts = texts(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
+    let mount = |path| format!("{{\"name\": \"tmp\", \"mountPath\": \"{path}\"}}");
+    items.extend(mounts.map(|path| ("extraVolumeMounts", mount(path))));
+    // The agent's names yield to the user's: see `tests/agent.rs`.
+    items.retain(|(_, item)| !item.contains("rmq-agent") && !item.contains("RMQ_AGENT_HEAP"));
+    items
+}
+
+fn read_object(text: &str) -> Node {
+    yaml::parse(Sources::new().add("object.yaml", text), text, Span::new(0, text.len()), Duplicates::Refuse).unwrap()
+}
+
+/// An example with ACL and TLS.
+const ACCOUNTS: &str = "examples/accounts.yaml";
+
+#[test]
+fn rendered_names_cannot_be_reused() {
+    for role in Role::ALL {
+        // No mode has both controllers and an exporter.
+        let bases: &[&str] = match role {
+            Role::Controller => &["examples/minimal.yaml", ACCOUNTS],
+            Role::Proxy | Role::Topics => &["examples/proxies.yaml", ACCOUNTS],
+            Role::Exporter => &["tests/rules/bases/everything.yaml"],
+            _ => &["tests/rules/bases/everything.yaml", ACCOUNTS],
+        };
+        for base in bases {
+            assert_names_are_rejected(*role, &read(base));
+        }
+    }
+}
+
+fn assert_names_are_rejected(role: Role, base: &str) {
+    let (field, selector) = (role.section(), if role == Role::Broker { "broker-g0" } else { role.label() });
+    let manifests = render("base.yaml", base, None, &[selector]).manifests.unwrap();
+    let workloads = manifests.objects.iter().filter(|object| object.text.contains("containers:"));
+    let texts: Vec<&str> = workloads.map(|object| object.text.as_str()).collect();
+    assert_eq!(texts.len(), 1, "{field}");
+    let workload = read_object(texts[0]);
+    let pod = ["spec", "template", "spec"].iter().fold(&workload, |node, name| node.get(name).unwrap());
+    for (list, item) in items(pod) {
+        let set = format!("{field}.{list}=[{item}]");
+        let outcome = render("base.yaml", base, Some(&set), &[]);
+        let invalid = outcome.diagnostics.iter().find(|finding| finding.code == code::INVALID_VALUE);
+        assert!(invalid.is_some_and(|finding| finding.message.contains("`rmq` itself")), "{set}");
+    }
+}
+
+#[test]
+fn duplicate_names_are_rejected() {
+    for (set, want) in [
+        (r#"broker.extraEnv=[{"name": "A"}, {"name": "A"}]"#, "broker.extraEnv[1].name"),
+        (
+            r#"broker={"initContainers": [{"name": "a", "image": "x"}], "sidecars": [{"name": "a", "image": "x"}]}"#,
+            "broker.sidecars[0].name",
+        ),
+        (r#"broker.groupOverrides={"0": {"storePath": "/tmp/"}}"#, "broker.groupOverrides.0.storePath"),
+        (r#"broker.groupOverrides={"0": {"storePath": "/"}}"#, "broker.groupOverrides.0.storePath"),
+        (
+            r#"broker.extraVolumeMounts=[{"name": "tmp", "mountPath": "/run/broker.conf"}]"#,
+            "broker.extraVolumeMounts[0].mountPath",
+        ),
+        (
+            r#"namesrv.join=["10.0.0.1:9876"],broker.sidecars=[{"name": "join", "image": "x"}]"#,
+            "broker.sidecars[0].name",
+        ),
+        (r#"namesrv.join=["10.0.0.1:9876"],toolbox.extraEnv=[{"name": "JOINED"}]"#, "toolbox.extraEnv[0].name"),
+    ] {
+        let outcome = render("values.yaml", "", Some(set), &[]);
+        let paths: Vec<_> = outcome.diagnostics.iter().filter_map(|finding| finding.path.clone()).collect();
+        assert!(outcome.manifests.is_none() && paths.contains(&want.to_owned()), "{set}: {paths:?}");
+    }
+}
+
+#[test]
+fn a_sidecar_of_the_first_release_keeps_the_name_coordinator() {
+    let outcome = render("values.yaml", "broker: {sidecars: [{name: coordinator, image: x}]}", None, &[]);
+    let manifests = rmq::output::manifest::yaml(&outcome.manifests.unwrap().objects);
+    let count = |name: &str| manifests.matches(&format!("name: {name}\n")).count();
+    assert_eq!((count("coordinator"), count("rmq-coordinator")), (1, 1));
+}

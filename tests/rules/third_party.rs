@@ -1,0 +1,174 @@
+//! Cases that occur only in third-party manifests, never in values. Each test has a minimal input.
+
+use crate::contract::assert_form;
+use crate::manifests::lint;
+
+/// Returns the messages of one code, each with the line that it points at.
+fn findings(code: &str, manifests: String) -> Vec<String> {
+    let run = lint(manifests);
+    assert!(run.linted.seen > 0, "nothing was recognised");
+    let findings = run.linted.findings.iter().filter(|finding| finding.code.to_string() == code);
+    findings
+        .map(|finding| {
+            assert_form(finding, code);
+            format!("{} {} | {}", finding.severity.word(), finding.message, run.line(finding))
+        })
+        .collect()
+}
+
+/// Returns a StatefulSet of two brokers that mount `config` at `/c/b.conf`.
+fn brokers(config: &str, command: &str) -> String {
+    let config = config.replace(' ', "\n    ");
+    format!(
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c}}\ndata:\n  b.conf: |\n    {config}\n---\napiVersion: \
+         apps/v1\nkind: StatefulSet\nmetadata: {{name: b}}\nspec:\n  replicas: 2\n  template:\n    spec:\n      \
+         volumes: [{{name: c, configMap: {{name: c}}}}]\n      containers:\n      - image: apache/rocketmq:5.5.0\n        \
+         command: {command}\n        volumeMounts: [{{name: c, mountPath: /c}}]\n"
+    )
+}
+
+#[test]
+fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
+    let clash = "error `StatefulSet b` makes 2 brokers with the same name `a` and the same id | brokerName=a";
+    let simple = "[sh, mqbroker, -c, /c/b.conf]";
+    for (config, command, want) in [
+        ("brokerName=a brokerId=0", simple, &[clash][..]),
+        ("brokerName=a", simple, &[clash]),
+        ("brokerName=a brokerId=1 brokerRole=SLAVE", simple, &[clash]),
+        ("brokerName=a", "[sh, -c, 'cd ../bin && exec sh mqbroker -c /c/b.conf']", &[clash]),
+        // Each broker is named after its Pod.
+        ("brokerId=0", simple, &[]),
+        // The master is elected, so the IDs do not matter.
+        ("brokerName=a brokerId=0 enableControllerMode=true", simple, &[]),
+        ("brokerName=a enableDLegerCommitLog=true dLegerSelfId=n0", simple, &[]),
+        // A script assigns the IDs or selects a file.
+        ("brokerName=a", "[sh, -c, 'sed s/$/$ID/ /c/b.conf > /tmp/b.conf; sh mqbroker -c /tmp/b.conf']", &[]),
+        ("brokerName=a", "[sh, -c, 'echo brokerId=$ID >> /c/b.conf; sh mqbroker -c /c/b.conf']", &[]),
+        ("brokerName=a", "[sh, -c, 'if $A; then sh mqbroker -c /c/b.conf; else sh mqbroker -c /c/s.conf; fi']", &[]),
+        // Each broker has its own name server.
+        ("brokerName=a", "[sh, -c, 'sh mqnamesrv & sh mqbroker -c /c/b.conf']", &[]),
+    ] {
+        assert_eq!(findings("RMQ311", brokers(config, command)), want, "{config}, {command}");
+    }
+}
+
+#[test]
+fn every_way_to_require_a_dashboard_login_is_recognised() {
+    let open = "error everyone who reaches the console from outside can use it without a login | type: NodePort";
+    for (entry, want) in [
+        ("{name: rocketmq.config.loginRequired, value: 'true'}", &[][..]),
+        ("{name: ROCKETMQ_CONFIG_LOGINREQUIRED, value: 'true'}", &[]),
+        ("{name: ROCKETMQ_CONFIG_LOGIN_REQUIRED, value: 'TRUE'}", &[]),
+        ("{name: JAVA_OPTS, value: -Drocketmq.config.loginRequired=true}", &[]),
+        ("{name: rocketmq.config.loginRequired, value: 'false'}", &[open]),
+        ("{name: LOGIN_REQUIRED, value: 'true'}", &[open]),
+    ] {
+        let manifests = format!(
+            "apiVersion: v1\nkind: Service\nmetadata: {{name: d}}\nspec:\n  type: NodePort\n  selector: {{app: d}}\n---\n\
+             apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: d}}\nspec: {{template: {{metadata: {{labels: {{app: \
+             d}}}}, spec: {{containers: [{{image: apacherocketmq/rocketmq-dashboard, env: [{entry}]}}]}}}}}}\n"
+        );
+        assert_eq!(findings("RMQ701", manifests), want, "{entry}");
+    }
+}
+
+#[test]
+fn a_small_java_process_fits_into_a_small_container() {
+    let (fits, error, warning) = (None, Some("error"), Some("warning"));
+    for (heap, limit, want) in [
+        ("128m", "256Mi", fits),
+        ("128m", "180Mi", error),
+        ("1g", "1Gi", error),
+        ("1g", "1100Mi", warning),
+        ("1g", "1300Mi", fits),
+    ] {
+        let manifests = format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: n}}\nspec:\n  template:\n    spec:\n      containers:\n\
+             \x20     - command: [sh, mqnamesrv]\n        env: [{{name: JAVA_OPT_EXT, value: -Xmx{heap}}}]\n        \
+             resources: {{limits: {{memory: {limit}}}}}\n"
+        );
+        let findings = findings("RMQ306", manifests);
+        assert_eq!(findings.first().and_then(|line| line.split(' ').next()), want, "{heap} in {limit}: {findings:?}");
+    }
+}
+
+#[test]
+fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
+    let set = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: c}\nspec:\n  template: {spec: {containers: \
+               [{command: [sh, mqcontroller]}]}}\n";
+    let scaler = |name: &str, count: u32| {
+        format!(
+            "---\napiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {{name: h}}\nspec:\n  \
+             scaleTargetRef: {{kind: StatefulSet, name: {name}}}\n  minReplicas: {count}\n"
+        )
+    };
+    let resource = |count: u32| {
+        format!(
+            "apiVersion: rocketmq.apache.org/v1alpha1\nkind: Controller\nmetadata: {{name: c}}\nspec:\n  size: {count}\n"
+        )
+    };
+    let two = |field: &str| vec![format!("error two controllers stop when either of them fails | {field}: 2")];
+    let one = |field: &str| vec![format!("warning there is only one controller | {field}")];
+    for (manifests, want) in [
+        (set.to_owned(), one("metadata: {name: c}")),
+        (format!("{set}  replicas: 3\n{}", scaler("c", 1)), Vec::new()),
+        (format!("{set}  replicas: 1\n{}", scaler("c", 3)), Vec::new()),
+        (format!("{set}{}", scaler("c", 3)), Vec::new()),
+        (format!("{set}{}", scaler("c", 2)), two("minReplicas")),
+        (format!("{set}{}", scaler("d", 3)), one("metadata: {name: c}")),
+        (resource(3), Vec::new()),
+        (resource(2), two("size")),
+        (resource(1), one("size: 1")),
+    ] {
+        assert_eq!(findings("RMQ401", manifests.clone()), want, "{manifests}");
+    }
+}
+
+#[test]
+fn a_store_is_found_in_images_under_any_name() {
+    let (ephemeral, host_path) = (Some("RMQ601"), Some("RMQ602"));
+    let mount = |volume: &str, path: &str| format!("{{name: {volume}, mountPath: {path}}}");
+    let default_path = "/home/rocketmq/store";
+    for (command, mounts, want) in [
+        ("[sh, mqbroker]", mount("empty", default_path), ephemeral),
+        ("[sh, mqbroker]", mount("empty", "/root"), ephemeral),
+        ("[sh, mqbroker]", mount("node", default_path), host_path),
+        ("[sh, mqbroker]", mount("claim", default_path), None),
+        ("[sh, mqbroker]", String::new(), ephemeral),
+        // The home directory of the image's user may be on this volume.
+        ("[sh, mqbroker]", mount("claim", "/data"), None),
+        ("[sh, mqbroker]", format!("{}, {}", mount("claim", "/data"), mount("empty", "/cache")), None),
+        // No volume is persistent, so the store path in the image's config does not matter.
+        ("[sh, mqbroker, -c, ../conf/broker.conf]", mount("empty", default_path), ephemeral),
+        ("[sh, mqbroker, -c, ../conf/broker.conf]", mount("empty", "/home/rocketmq/logs"), ephemeral),
+        ("[sh, mqbroker, -c, ../conf/broker.conf]", mount("claim", "/data"), None),
+        (
+            "[sh, mqbroker, -c, ../conf/broker.conf]",
+            format!("{}, {}", mount("claim", "/data"), mount("empty", default_path)),
+            None,
+        ),
+    ] {
+        let manifests = format!(
+            "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: b}}\nspec:\n  template:\n    spec:\n      volumes:\n      \
+             - {{name: empty, emptyDir: {{}}}}\n      - {{name: node, hostPath: {{path: /a}}}}\n      - {{name: claim, \
+             persistentVolumeClaim: {{claimName: a}}}}\n      containers:\n      - image: registry.example/mq:5.5.0\n        \
+             command: {command}\n        volumeMounts: [{mounts}]\n"
+        );
+        let actual = ["RMQ601", "RMQ602"].into_iter().find(|code| !findings(code, manifests.clone()).is_empty());
+        assert_eq!(actual, want, "{command}, {mounts}");
+    }
+}
+
+#[test]
+fn a_pvc_size_without_a_suffix_is_reported_in_bytes() {
+    for (size, want) in [("10", "a volume of 10 B "), ("1Mi", "a volume of 1Mi "), ("2Gi", "a volume of 2Gi ")] {
+        let manifests = format!(
+            "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: b}}\nspec:\n  template:\n    spec:\n      \
+             containers:\n      - image: apache/rocketmq:5.5.0\n        command: [sh, mqbroker]\n        \
+             volumeMounts: [{{name: store, mountPath: /home/rocketmq/store}}]\n  volumeClaimTemplates:\n  \
+             - {{metadata: {{name: store}}, spec: {{resources: {{requests: {{storage: '{size}'}}}}}}}}\n"
+        );
+        let findings = findings("RMQ604", manifests).concat();
+        assert!(findings.contains(want), "{size}: {findings}");
+    }
+}
