@@ -1,8 +1,8 @@
-//! `rmq` as a WebAssembly plugin of Helm 4: the command line in a sandbox that has the standard streams and no files.
+//! `rmq` as a WebAssembly plugin for Helm 4: the CLI in a sandbox with standard streams and no file access.
 //!
-//! Helm calls one function and hands over the arguments as JSON; the rest goes through WASI.
+//! Helm calls one function and passes the arguments as JSON. All other I/O uses WASI.
 
-// Elsewhere there is nobody to call it.
+// Helm can only load the WASI build.
 #![cfg(target_os = "wasi")]
 
 mod extism;
@@ -12,11 +12,11 @@ use std::ffi::OsString;
 use rmq::cli::{self, Caller, Sealed};
 use serde::Deserialize;
 
-/// The name that packaging/rmq-wasm.plugin.yaml gives the plugin.
+/// The plugin name in packaging/rmq-wasm.plugin.yaml.
 const PLUGIN: &str = "rmq-wasm";
 
-/// Helm opens no folder for the plugin.
-const SEALED: Sealed = Sealed {
+/// The error text for file arguments. Helm preopens no directory for the plugin.
+const NO_FILE_ACCESS: Sealed = Sealed {
     reason: "Helm shows this plugin no files",
     read: "give the values to stdin: `helm rmq-wasm render -f - < values.yaml`",
     write: "leave it out and take the text from stdout: `helm rmq-wasm … > FILE`",
@@ -24,22 +24,22 @@ const SEALED: Sealed = Sealed {
            makes. Helm ends with 1 where rmq ends with 2.",
 };
 
-/// What Helm hands over.
+/// The input that Helm passes to the plugin.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Input {
     extra_args: Vec<String>,
 }
 
-/// Runs the command line, and returns in one line what Helm shall say of a failure.
+/// Runs the CLI. On failure, returns a one-line summary for Helm to print.
 ///
-/// The reason stands on stderr by then.
+/// The CLI has already written the details to stderr.
 fn run(input: &[u8]) -> Result<(), String> {
     let input: Input =
         serde_json::from_slice(input).map_err(|error| format!("cannot read what Helm hands over: {error}"))?;
-    let words: Vec<OsString> = [PLUGIN.to_owned()].into_iter().chain(input.extra_args).map(OsString::from).collect();
-    cli::seal(SEALED);
-    match cli::run(&words, Caller::helm(PLUGIN)) {
+    let args: Vec<OsString> = [PLUGIN.to_owned()].into_iter().chain(input.extra_args).map(OsString::from).collect();
+    cli::seal(NO_FILE_ACCESS);
+    match cli::run(&args, Caller::helm(PLUGIN)) {
         0 => Ok(()),
         code => Err(format!("rmq ends with exit code {code}; the reason stands above")),
     }

@@ -1,8 +1,8 @@
-//! The file `rmq.cwasm`: machine code that wasmtime maps and trusts, so that it is checked before.
+//! Validates and loads `rmq.cwasm`. Wasmtime maps this precompiled machine code without verifying it.
 //!
-//! Behind what wasmtime made stands a footer: for which version of `rmq` and which machine it is, how long it is, and a
-//! checksum over all of it. The footer lies in the file itself, so that launcher and file can be built one by one. It
-//! tells damage and mistakes; who can write the file on purpose can write this program as well, which lies beside it.
+//! A footer after the code holds the `rmq` version, the platform, the file length and a checksum. The footer is part of
+//! the file, so the launcher and the file can be built separately. It detects corruption and mismatches, not
+//! tampering: an attacker who can write the file can also write the launcher in the same directory.
 
 use std::fs::File;
 use std::hash::Hasher as _;
@@ -12,58 +12,58 @@ use std::path::Path;
 use twox_hash::XxHash3_64;
 use wasmtime::{Engine, Module};
 
-use crate::refusal::{Refusal, one_line};
+use crate::error::{LaunchError, one_line};
 
-/// The name of the file.
+/// The file name of the precompiled module.
 pub const NAME: &str = "rmq.cwasm";
 
-/// The version of `rmq` that this program runs.
+/// The version of `rmq` that this launcher runs.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 const MAGIC: &[u8; 8] = b"rmqcwasm";
 const VERSION_LENGTH: usize = 32;
-const MACHINE_LENGTH: usize = 32;
-/// The magic, the version, the machine, and the length and the checksum of all that stands before.
-const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + MACHINE_LENGTH + 8 + 8;
-/// How many bytes are read at once: they stay in the cache of the processor until they are summed.
-const CHUNK: usize = 256 << 10;
+const PLATFORM_LENGTH: usize = 32;
+/// The footer holds the magic number, version, platform, file length, and a checksum of all preceding bytes.
+const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 8 + 8;
+/// The read size. A chunk this small stays in the CPU cache until it is hashed.
+const CHUNK_BYTES: usize = 256 << 10;
 
-/// Returns the file for what the compiler made.
-pub fn seal(mut code: Vec<u8>, version: &str, machine: &str) -> Vec<u8> {
+/// Appends the footer to compiled code, and returns the contents of the file.
+pub fn seal(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8> {
     let length = code.len() + FOOTER_LENGTH;
     code.extend(MAGIC);
-    code.extend(field::<VERSION_LENGTH>(version));
-    code.extend(field::<MACHINE_LENGTH>(machine));
+    code.extend(pad_field::<VERSION_LENGTH>(version));
+    code.extend(pad_field::<PLATFORM_LENGTH>(platform));
     code.extend((length as u64).to_le_bytes());
-    let mut sum = XxHash3_64::new();
-    sum.write(&code);
-    code.extend(sum.finish().to_le_bytes());
+    let mut hasher = XxHash3_64::new();
+    hasher.write(&code);
+    code.extend(hasher.finish().to_le_bytes());
     code
 }
 
-/// Returns the machine for which this program is built.
+/// Returns the platform that this launcher is built for, as `ARCH-OS`.
 pub fn machine() -> String {
     format!("{}-{}", std::env::consts::ARCH, std::env::consts::OS)
 }
 
-/// Checks the file and maps it.
+/// Validates the file and maps it into memory.
 ///
 /// # Errors
 ///
-/// It is not there, not whole, or made for another version or machine.
-pub fn load(engine: &Engine, path: &Path) -> Result<Module, Refusal> {
+/// The file is missing, corrupt, or built for another version or platform.
+pub fn load(engine: &Engine, path: &Path) -> Result<Module, LaunchError> {
     let mut file = open(path).map_err(|error| match error.kind() {
-        ErrorKind::NotFound => refuse(path, "is missing"),
-        _ => refuse(path, &format!("cannot be read: {error}")),
+        ErrorKind::NotFound => load_error(path, "is missing"),
+        _ => load_error(path, &format!("cannot be read: {error}")),
     })?;
-    check(&mut file).map_err(|reason| refuse(path, &reason))?;
-    map(engine, file).map_err(|error| refuse(path, &format!("does not fit this program: {}", one_line(&error))))
+    check(&mut file).map_err(|reason| load_error(path, &reason))?;
+    map(engine, file).map_err(|error| load_error(path, &format!("does not fit this program: {}", one_line(&error))))
 }
 
 #[expect(unsafe_code, reason = "wasmtime cannot prove that machine code is what its compiler made")]
 fn map(engine: &Engine, file: File) -> wasmtime::Result<Module> {
-    // SAFETY: the checksum says that these are the bytes that our build took from the compiler of wasmtime. Who
-    // installs a new version replaces the file and does not write into it, so what is mapped stays as it is.
+    // SAFETY: the checksum shows that these bytes are the output of Wasmtime's compiler in our build. Installers
+    // replace the file instead of writing to it, so the mapped bytes do not change.
     unsafe { Module::deserialize_open_file(engine, file) }
 }
 
@@ -75,15 +75,15 @@ fn open(path: &Path) -> std::io::Result<File> {
 #[cfg(windows)]
 fn open(path: &Path) -> std::io::Result<File> {
     use std::os::windows::fs::OpenOptionsExt as _;
-    // Code can be mapped from a file that was opened for it: FILE_GENERIC_READ and FILE_GENERIC_EXECUTE.
+    // Mapping code requires FILE_GENERIC_READ and FILE_GENERIC_EXECUTE.
     File::options().read(true).access_mode(0x0012_0089 | 0x0012_00a0).open(path)
 }
 
-fn refuse(path: &Path, reason: &str) -> Refusal {
-    Refusal::new(format!("{} {reason}; install this program again, or use the native `rmq`", path.display()))
+fn load_error(path: &Path, reason: &str) -> LaunchError {
+    LaunchError::new(format!("{} {reason}; install this program again, or use the native `rmq`", path.display()))
 }
 
-/// Returns what is wrong with the file.
+/// Validates the footer and the checksum. The error is a phrase that follows the file name.
 fn check(file: &mut File) -> Result<(), String> {
     let unreadable = |error: std::io::Error| format!("cannot be read: {error}");
     let mut footer = [0; FOOTER_LENGTH];
@@ -91,53 +91,53 @@ fn check(file: &mut File) -> Result<(), String> {
     let start = length.checked_sub(FOOTER_LENGTH as u64).ok_or("is not whole")?;
     file.seek(SeekFrom::Start(start)).map_err(unreadable)?;
     file.read_exact(&mut footer).map_err(unreadable)?;
-    let sum = check_footer(&footer, length)?;
+    let expected = check_footer(&footer, length)?;
     file.seek(SeekFrom::Start(0)).map_err(unreadable)?;
-    if sum_of(file.take(length - 8)).map_err(unreadable)? == sum { Ok(()) } else { Err("is damaged".to_owned()) }
+    if checksum(file.take(length - 8)).map_err(unreadable)? == expected { Ok(()) } else { Err("is damaged".to_owned()) }
 }
 
-/// Returns the checksum that the file must have.
+/// Validates the footer, and returns the expected checksum.
 fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String> {
     let (magic, rest) = footer.split_at(MAGIC.len());
     let (version, rest) = rest.split_at(VERSION_LENGTH);
-    let (machine, rest) = rest.split_at(MACHINE_LENGTH);
-    let (stated, sum) = rest.split_at(8);
+    let (platform, rest) = rest.split_at(PLATFORM_LENGTH);
+    let (stated_length, sum) = rest.split_at(8);
     if magic != MAGIC {
         return Err("is not whole, or no file of this program".to_owned());
     }
-    if version != field::<VERSION_LENGTH>(VERSION) {
-        return Err(format!("is rmq {}, and this program is rmq {VERSION}", text(version)));
+    if version != pad_field::<VERSION_LENGTH>(VERSION) {
+        return Err(format!("is rmq {}, and this program is rmq {VERSION}", field_text(version)));
     }
-    if machine != field::<MACHINE_LENGTH>(&self::machine()) {
-        return Err(format!("is made for {}, and this machine is {}", text(machine), self::machine()));
+    if platform != pad_field::<PLATFORM_LENGTH>(&self::machine()) {
+        return Err(format!("is made for {}, and this machine is {}", field_text(platform), self::machine()));
     }
-    if stated != length.to_le_bytes() {
+    if stated_length != length.to_le_bytes() {
         return Err("is damaged: its length is not the one that it states".to_owned());
     }
     Ok(sum.iter().rev().fold(0, |sum, byte| sum << 8 | u64::from(*byte)))
 }
 
-fn sum_of(mut bytes: impl Read) -> std::io::Result<u64> {
-    let mut sum = XxHash3_64::new();
-    let mut chunk = vec![0; CHUNK];
+fn checksum(mut bytes: impl Read) -> std::io::Result<u64> {
+    let mut hasher = XxHash3_64::new();
+    let mut chunk = vec![0; CHUNK_BYTES];
     loop {
         match bytes.read(&mut chunk) {
-            Ok(0) => return Ok(sum.finish()),
-            Ok(length) => sum.write(chunk.get(..length).unwrap_or_default()),
+            Ok(0) => return Ok(hasher.finish()),
+            Ok(length) => hasher.write(chunk.get(..length).unwrap_or_default()),
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
             Err(error) => return Err(error),
         }
     }
 }
 
-/// Returns a text at its length in the footer; what is longer is cut.
-fn field<const LENGTH: usize>(text: &str) -> [u8; LENGTH] {
+/// Pads a string with NUL bytes, or truncates it, to the length of a footer field.
+fn pad_field<const LENGTH: usize>(text: &str) -> [u8; LENGTH] {
     let mut field = [0; LENGTH];
-    field.iter_mut().zip(text.bytes()).for_each(|(place, byte)| *place = byte);
+    field.iter_mut().zip(text.bytes()).for_each(|(slot, byte)| *slot = byte);
     field
 }
 
-fn text(field: &[u8]) -> String {
+fn field_text(field: &[u8]) -> String {
     String::from_utf8_lossy(field).trim_end_matches('\0').chars().filter(char::is_ascii_graphic).collect()
 }
 

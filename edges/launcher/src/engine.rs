@@ -1,19 +1,19 @@
-//! How the guest is compiled and run: the one place that both sides take it from.
+//! The Wasmtime configuration that compilation and execution share.
 //!
-//! The compiler, which only xtask has, and this program, which has none, must agree about everything that ends up in
-//! machine code; wasmtime compares it when it loads the file.
+//! Only xtask includes the compiler. It must agree with the launcher on every setting that affects machine code, and
+//! Wasmtime checks this when it loads the file.
 
 use wasmtime::Config;
 
-/// Returns the configuration with which the guest is run, and compiled.
+/// Returns the configuration for compiling and running the guest.
 pub fn config() -> Config {
     let mut config = Config::new();
-    // The time limit.
+    // Required for the CPU time limit.
     config.epoch_interruption(true);
-    // Nobody reads a trace of WebAssembly; the tables for it are an eighth of the file.
+    // WebAssembly backtraces are never shown, and their tables would be an eighth of the file.
     config.generate_address_map(false);
     config.wasm_backtrace_max_frames(None);
-    // Windows cannot do without.
+    // Windows requires unwind information.
     config.native_unwind_info(cfg!(windows));
     config
 }

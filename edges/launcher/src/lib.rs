@@ -1,16 +1,16 @@
-//! Runs `rmq.cwasm`, which lies beside the program, in a sandbox: the files that the command line names, and nothing
-//! else of the machine.
+//! Runs `rmq.cwasm`, from the launcher's own directory, in a sandbox that can access only the files named on the
+//! command line.
 //!
-//! **Invariant:** what a call may touch is known before the guest runs, from the words of the call alone. There is no
-//! network, no process and no clock, because the guest is given no function for them.
+//! **Invariant:** the accessible paths are derived from the invocation alone, before the guest runs. The guest has no
+//! imports for the network, processes or clocks.
 
+mod args;
 pub mod artifact;
 pub mod engine;
+mod error;
 mod host;
 pub mod limits;
-mod refusal;
 mod view;
-mod words;
 
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
@@ -18,67 +18,67 @@ use std::process::ExitCode;
 
 use wasmtime::Engine;
 
+pub use error::LaunchError;
 pub use host::run;
-pub use refusal::Refusal;
 
-/// What the guest is called with.
+/// The arguments and environment of the guest.
 #[derive(Clone, Debug, Default)]
 pub struct Call {
-    /// The words, the name of the program first.
+    /// The arguments, starting with the program name.
     pub words: Vec<OsString>,
-    /// The variables of the environment, all of which the guest reads.
+    /// The environment variables that the guest can read.
     pub environment: Vec<(OsString, OsString)>,
 }
 
-/// Runs the call of this process and returns its exit code.
+/// Runs the guest with the arguments of this process, and returns its exit code.
 pub fn main() -> ExitCode {
-    let words: Vec<OsString> = std::env::args_os().collect();
-    let name = words.first().map_or_else(|| "rmq".to_owned(), |word| name(word));
-    match launch(words) {
+    let args: Vec<OsString> = std::env::args_os().collect();
+    let name = args.first().map_or_else(|| "rmq".to_owned(), |arg| display_name(arg));
+    match launch(args) {
         Ok(code) => ExitCode::from(code),
-        Err(refusal) => {
-            refusal.print(&name);
-            ExitCode::from(Refusal::EXIT_CODE)
+        Err(error) => {
+            error.print(&name);
+            ExitCode::from(LaunchError::EXIT_CODE)
         }
     }
 }
 
-fn launch(words: Vec<OsString>) -> Result<u8, Refusal> {
-    let engine = Engine::new(&engine::config()).map_err(|error| Refusal::of_engine(&error))?;
-    let module = artifact::load(&engine, &beside_this_program()?)?;
-    run(&engine, &module, &Call::of(words), limits::Limits::default())
+fn launch(args: Vec<OsString>) -> Result<u8, LaunchError> {
+    let engine = Engine::new(&engine::config()).map_err(|error| LaunchError::from_engine(&error))?;
+    let module = artifact::load(&engine, &artifact_path()?)?;
+    run(&engine, &module, &Call::from_process(args), limits::Limits::default())
 }
 
 impl Call {
-    /// Returns the call for the words of this process.
-    fn of(mut words: Vec<OsString>) -> Self {
-        let is_renamed = words.first().is_some_and(|word| stem(word) == Some(POST_RENDERER));
-        if is_renamed && words.get(1).is_none_or(|word| word != POST_RENDER) {
-            words.insert(1, POST_RENDER.into());
+    /// Adds the subcommand that the program name implies, and the environment variables that `rmq` reads.
+    fn from_process(mut args: Vec<OsString>) -> Self {
+        let is_post_renderer = args.first().is_some_and(|arg| stem(arg) == Some(POST_RENDERER));
+        if is_post_renderer && args.get(1).is_none_or(|arg| arg != POST_RENDER) {
+            args.insert(1, POST_RENDER.into());
         }
-        let environment = words::variables().filter_map(|name| Some((name.into(), std::env::var_os(name)?))).collect();
-        Self { words, environment }
+        let environment = args::variables().filter_map(|name| Some((name.into(), std::env::var_os(name)?))).collect();
+        Self { words: args, environment }
     }
 }
 
-/// The name under which Helm finds its post-renderer.
+/// The program name under which Helm runs the post-renderer.
 const POST_RENDERER: &str = "rmq-post-renderer";
 const POST_RENDER: &str = "post-render";
 
-fn stem(word: &OsStr) -> Option<&str> {
-    Path::new(word).file_stem().and_then(OsStr::to_str)
+fn stem(arg: &OsStr) -> Option<&str> {
+    Path::new(arg).file_stem().and_then(OsStr::to_str)
 }
 
-/// Returns the name of the program as its user writes it.
-fn name(word: &OsStr) -> String {
-    let stem = stem(word).unwrap_or("rmq");
+/// Returns the command as the user types it, such as `kubectl rmq`.
+fn display_name(arg: &OsStr) -> String {
+    let stem = stem(arg).unwrap_or("rmq");
     stem.strip_prefix("kubectl-").map_or_else(|| stem.to_owned(), |plugin| format!("kubectl {plugin}"))
 }
 
-/// Returns where `rmq.cwasm` must lie; krew and others reach this program through a link, so links are followed.
-fn beside_this_program() -> Result<PathBuf, Refusal> {
+/// Returns the path of `rmq.cwasm`. Symlinks are resolved, because installers such as krew link to the launcher.
+fn artifact_path() -> Result<PathBuf, LaunchError> {
     let program = std::env::current_exe().and_then(std::fs::canonicalize);
-    let program = program.map_err(|error| Refusal::new(format!("cannot tell where this program lies: {error}")))?;
+    let program = program.map_err(|error| LaunchError::new(format!("cannot tell where this program lies: {error}")))?;
     Ok(program.with_file_name(artifact::NAME))
 }
 
@@ -86,27 +86,27 @@ fn beside_this_program() -> Result<PathBuf, Refusal> {
 mod tests {
     use super::*;
 
-    fn words(call: &[&str]) -> Vec<OsString> {
-        Call::of(call.iter().map(OsString::from).collect()).words
+    fn guest_args(call: &[&str]) -> Vec<OsString> {
+        Call::from_process(call.iter().map(OsString::from).collect()).words
     }
 
     #[test]
-    fn the_second_name_is_a_command() {
-        for (call, want) in [
+    fn post_renderer_name_implies_the_subcommand() {
+        for (call, expected) in [
             (&["/a/kubectl-rmq", "render"][..], &["/a/kubectl-rmq", "render"][..]),
             (&["/a/rmq-post-renderer", "--harden"], &["/a/rmq-post-renderer", "post-render", "--harden"]),
             (&["rmq-post-renderer", "post-render", "-"], &["rmq-post-renderer", "post-render", "-"]),
             (&["rmq-post-renderer.exe"], &["rmq-post-renderer.exe", "post-render"]),
             (&[], &[]),
         ] {
-            assert_eq!(words(call), want);
+            assert_eq!(guest_args(call), expected);
         }
     }
 
     #[test]
-    fn the_user_is_told_the_name_that_was_typed() {
-        for (word, want) in [("/a/kubectl-rmq", "kubectl rmq"), ("rmq-post-renderer", POST_RENDERER)] {
-            assert_eq!(name(OsStr::new(word)), want);
+    fn errors_use_the_name_that_the_user_typed() {
+        for (arg, expected) in [("/a/kubectl-rmq", "kubectl rmq"), ("rmq-post-renderer", POST_RENDERER)] {
+            assert_eq!(display_name(OsStr::new(arg)), expected);
         }
     }
 }

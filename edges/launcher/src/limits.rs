@@ -1,4 +1,4 @@
-//! How much memory and time a call may take.
+//! The memory and CPU time limits of the sandbox.
 
 use std::fmt;
 use std::time::Duration;
@@ -6,12 +6,12 @@ use std::time::Duration;
 use cpu_time::ProcessTime;
 use wasmtime::{Engine, ResourceLimiter};
 
-/// The limits of a call.
+/// The resource limits of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The most memory of the guest, in bytes.
+    /// The maximum guest memory, in bytes.
     pub memory: usize,
-    /// The longest that this process may compute, in seconds of the processor.
+    /// The maximum CPU time of this process, in seconds.
     pub seconds: u64,
 }
 
@@ -21,7 +21,7 @@ impl Default for Limits {
     }
 }
 
-/// The guest wanted more memory than it may have.
+/// The guest exceeded its memory limit.
 #[derive(Debug)]
 pub(crate) struct OutOfMemory;
 
@@ -47,18 +47,17 @@ impl ResourceLimiter for Limits {
     }
 }
 
-/// How often the time is looked at.
-const TICK: Duration = Duration::from_secs(1);
+/// How often the CPU time is checked.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Stops the guest when this process has computed for so long.
+/// Starts a thread that interrupts the guest once this process has used `seconds` of CPU time.
 ///
-/// It is the time of the processor that counts, not that of the clock: a person takes long to answer, a pager is full,
-/// the process before it in the pipe is slow, or others keep the processor busy.
-pub(crate) fn watch(engine: &Engine, seconds: u64) {
+/// Wall-clock time is not limited: the guest may wait for a prompt, a pager, a slow pipe or a busy CPU.
+pub(crate) fn enforce_cpu_limit(engine: &Engine, seconds: u64) {
     let (engine, limit) = (engine.clone(), Duration::from_secs(seconds));
     std::thread::spawn(move || {
         loop {
-            std::thread::sleep(TICK);
+            std::thread::sleep(POLL_INTERVAL);
             if ProcessTime::try_now().is_ok_and(|now| now.as_duration() >= limit) {
                 return engine.increment_epoch();
             }

@@ -1,4 +1,4 @@
-//! `kubectl-rmq`, and `rmq-post-renderer` by its second name.
+//! The `kubectl-rmq` binary, which is also installed as `rmq-post-renderer`.
 
 use std::process::ExitCode;
 

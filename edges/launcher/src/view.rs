@@ -1,106 +1,113 @@
-//! What the guest sees of the files: the paths that the call names, each under the very words of the call.
+//! The guest's view of the file system: the paths on the command line, each spelled exactly as it was given.
 //!
-//! Each named path is opened to the guest by itself, as WASI opens folders: the guest finds `values.yaml` as the whole
-//! of what is opened under that name. No path is taken apart or put together here, so none can lead elsewhere; the two
-//! exceptions are a single name in a folder that the call fills, and the folder of a file that it writes: there the guest
-//! finds the names under which `rmq` writes first, and no others.
+//! Each path is a separate WASI preopen, even a file such as `values.yaml`. The guest can access only the preopen
+//! itself, which rules out path traversal. There are three exceptions: direct children of an output directory,
+//! `rmq`'s temporary files next to an output file, and descendants of an input directory.
 //!
-//! The machine resolves the path when it is used, with links and permissions, and answers as it answers any program.
+//! The operating system resolves each path on use, so symlinks and permissions behave as for a native program.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use wasi::Errno;
 
+use crate::args::{PathArg, Permission};
+use crate::error::LaunchError;
 use crate::host::errno;
-use crate::refusal::Refusal;
-use crate::words::{Named, Use};
 use rmq::sys::place::{folder_of, is_part};
 
-/// Everything that is opened to the guest.
+/// All preopens of the guest.
 #[derive(Debug, Default)]
-pub(crate) struct View(Vec<Opened>);
+pub(crate) struct View(Vec<Preopen>);
 
-/// A path that the call names, and what may be done with it.
+/// A path on the command line, with its permissions.
 #[derive(Debug)]
-pub(crate) struct Opened {
+pub(crate) struct Preopen {
     pub(crate) name: OsString,
-    uses: Vec<Use>,
+    permissions: Vec<Permission>,
 }
 
-/// Where a request of the guest leads.
+/// The host path that a guest path resolves to.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Target<'a> {
-    /// To a named path itself.
-    Named(&'a Path),
-    /// To a file of this name in a folder that the call fills, or to a part beside a file that it writes.
-    Inside(PathBuf),
-    /// To something below a folder that the call reads: nothing there can be changed.
-    Below(PathBuf),
+    /// The preopened path itself.
+    Root(&'a Path),
+    /// A file directly in an output directory, or a temporary file next to an output file.
+    Child(PathBuf),
+    /// A read-only path at any depth below an input directory.
+    Descendant(PathBuf),
 }
 
 impl View {
-    /// Opens the paths that a call names.
+    /// Creates a preopen for each distinct path.
     ///
-    /// The library of the guest compares paths without the `/` or `./` at their start.
-    pub(crate) fn of(named: Vec<Named>) -> Result<Self, Refusal> {
+    /// wasi-libc ignores a leading `/` or `./` when it matches preopens, so `/a` together with `a` is an error.
+    pub(crate) fn new(paths: Vec<PathArg>) -> Result<Self, LaunchError> {
         let mut view = Self::default();
-        let written = named.iter().filter(|named| named.used == Use::Written && !named.path.is_empty());
-        let folders = written.map(|named| Named { path: folder_of(Path::new(&named.path)).into(), used: Use::Beside });
-        let folders: Vec<Named> = folders.collect();
-        // A file that may be a folder is read as any other.
-        let searched = named.iter().filter(|named| named.used == Use::Searched && !named.path.is_empty());
-        let searched: Vec<Named> = searched.map(|named| Named { path: named.path.clone(), used: Use::Read }).collect();
-        for Named { path, used } in
-            named.into_iter().chain(folders).chain(searched).filter(|named| !named.path.is_empty())
+        let written = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());
+        let parents = written
+            .map(|arg| PathArg { path: folder_of(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
+        let parents: Vec<PathArg> = parents.collect();
+        // An argument that accepts a directory also accepts a file.
+        let readable = paths.iter().filter(|arg| arg.permission == Permission::ReadTree && !arg.path.is_empty());
+        let readable: Vec<PathArg> =
+            readable.map(|arg| PathArg { path: arg.path.clone(), permission: Permission::Read }).collect();
+        for PathArg { path, permission } in
+            paths.into_iter().chain(parents).chain(readable).filter(|arg| !arg.path.is_empty())
         {
-            match view.0.iter_mut().find(|opened| bare(&opened.name) == bare(&path)) {
-                None => view.0.push(Opened { name: path, uses: vec![used] }),
-                Some(same) if is_absolute(&same.name) == is_absolute(&path) => same.uses.push(used),
-                Some(other) => return Err(alike(&other.name, &path)),
+            match view.0.iter_mut().find(|preopen| normalize(&preopen.name) == normalize(&path)) {
+                None => view.0.push(Preopen { name: path, permissions: vec![permission] }),
+                Some(same) if is_absolute(&same.name) == is_absolute(&path) => same.permissions.push(permission),
+                Some(other) => return Err(ambiguous_paths(&other.name, &path)),
             }
         }
         Ok(view)
     }
 
-    /// Returns how many paths are opened.
+    /// Returns the number of preopens.
     pub(crate) fn count(&self) -> usize {
         self.0.len()
     }
 
-    /// Returns what is opened under this number, counted from 0.
-    pub(crate) fn get(&self, number: usize) -> Option<&Opened> {
-        self.0.get(number)
+    pub(crate) fn get(&self, index: usize) -> Option<&Preopen> {
+        self.0.get(index)
     }
 }
 
-impl Opened {
-    /// Returns where a path leads that the guest has found behind this one.
+impl Preopen {
+    /// Resolves a guest path that is relative to this preopen.
     pub(crate) fn resolve(&self, rest: &[u8]) -> Result<Target<'_>, Errno> {
         match std::str::from_utf8(rest) {
-            Ok("" | ".") => Ok(Target::Named(Path::new(&self.name))),
-            Ok(name) if is_plain(name) && (self.may(Use::Filled) || self.may(Use::Beside) && is_part(name)) => {
-                Ok(Target::Inside(Path::new(&self.name).join(name)))
+            Ok("" | ".") => Ok(Target::Root(Path::new(&self.name))),
+            Ok(name)
+                if is_file_name(name)
+                    && (self.allows(Permission::WriteDirectory)
+                        || self.allows(Permission::TempFiles) && is_part(name)) =>
+            {
+                Ok(Target::Child(Path::new(&self.name).join(name)))
             }
-            Ok(path) if self.may(Use::Searched) && Path::new(&self.name).is_dir() && path.split('/').all(is_plain) => {
-                let below = Path::new(&self.name).join(path);
-                // No link leads out of the folder.
-                let resolved = |path: &Path| path.canonicalize().map_err(|error| errno::of(&error));
-                let (root, below) = (resolved(Path::new(&self.name))?, resolved(&below)?);
-                if below.starts_with(root) { Ok(Target::Below(below)) } else { Err(wasi::ERRNO_NOTCAPABLE) }
+            Ok(path)
+                if self.allows(Permission::ReadTree)
+                    && Path::new(&self.name).is_dir()
+                    && path.split('/').all(is_file_name) =>
+            {
+                let target = Path::new(&self.name).join(path);
+                // Reject symlinks that leave the directory.
+                let resolved = |path: &Path| path.canonicalize().map_err(|error| errno::from_io_error(&error));
+                let (root, target) = (resolved(Path::new(&self.name))?, resolved(&target)?);
+                if target.starts_with(root) { Ok(Target::Descendant(target)) } else { Err(wasi::ERRNO_NOTCAPABLE) }
             }
             _ => Err(wasi::ERRNO_NOTCAPABLE),
         }
     }
 
-    /// Returns true when the call uses the path so.
-    pub(crate) fn may(&self, used: Use) -> bool {
-        self.uses.contains(&used)
+    pub(crate) fn allows(&self, permission: Permission) -> bool {
+        self.permissions.contains(&permission)
     }
 }
 
-/// Returns true for a name that leads into no other folder, on any system.
-fn is_plain(name: &str) -> bool {
+/// Returns true for a name that is a single path component on every platform.
+fn is_file_name(name: &str) -> bool {
     !matches!(name, "" | "." | "..") && !name.contains(['/', '\\', ':', '\0'])
 }
 
@@ -108,22 +115,22 @@ fn is_absolute(path: &OsString) -> bool {
     path.as_encoded_bytes().starts_with(b"/")
 }
 
-/// Returns a path as the guest compares it.
-fn bare(path: &OsString) -> &[u8] {
-    let mut bare = path.as_encoded_bytes();
+/// Strips the leading `/` and `./`, as wasi-libc does.
+fn normalize(path: &OsString) -> &[u8] {
+    let mut bytes = path.as_encoded_bytes();
     loop {
-        bare = match bare {
+        bytes = match bytes {
             [b'/', rest @ ..] | [b'.', b'/', rest @ ..] => rest,
             [b'.'] => &[],
-            _ => return bare,
+            _ => return bytes,
         };
     }
 }
 
-fn alike(one: &OsString, other: &OsString) -> Refusal {
-    let (one, other) = (Path::new(one).display(), Path::new(other).display());
-    Refusal::new(format!(
-        "the sandbox cannot tell `{one}` from `{other}`; name both from the root, or use the native `rmq`"
+fn ambiguous_paths(first: &OsString, second: &OsString) -> LaunchError {
+    let (first, second) = (Path::new(first).display(), Path::new(second).display());
+    LaunchError::new(format!(
+        "the sandbox cannot tell `{first}` from `{second}`; name both from the root, or use the native `rmq`"
     ))
 }
 
@@ -131,73 +138,84 @@ fn alike(one: &OsString, other: &OsString) -> Refusal {
 mod tests {
     use super::*;
 
-    fn view(named: &[(&str, Use)]) -> Result<View, Refusal> {
-        View::of(named.iter().map(|(path, used)| Named { path: path.into(), used: *used }).collect())
+    fn view(paths: &[(&str, Permission)]) -> Result<View, LaunchError> {
+        View::new(
+            paths.iter().map(|(path, permission)| PathArg { path: path.into(), permission: *permission }).collect(),
+        )
     }
 
     #[test]
-    fn a_named_file_is_seen_and_nothing_beside_it() {
-        let view = view(&[("conf/a.yaml", Use::Read)]).unwrap();
+    fn file_argument_exposes_only_that_file() {
+        let view = view(&[("conf/a.yaml", Permission::Read)]).unwrap();
         let file = view.get(0).unwrap();
-        assert_eq!(file.resolve(b"."), Ok(Target::Named(Path::new("conf/a.yaml"))));
+        assert_eq!(file.resolve(b"."), Ok(Target::Root(Path::new("conf/a.yaml"))));
         for path in ["b.yaml", "..", "../a", "/etc/passwd", "./.", "a.yaml/."] {
             assert_eq!(file.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }
-        assert!(file.may(Use::Read) && !file.may(Use::Written) && !file.may(Use::Filled));
+        assert!(
+            file.allows(Permission::Read)
+                && !file.allows(Permission::Write)
+                && !file.allows(Permission::WriteDirectory)
+        );
     }
 
     #[cfg(unix)]
     #[test]
-    fn a_searched_folder_is_open_below_and_nowhere_else() {
-        let folder = std::env::temp_dir().join(format!("rmq-view-{}", std::process::id()));
-        std::fs::create_dir_all(folder.join("a")).unwrap();
-        std::fs::File::create(folder.join("a/b.yaml")).unwrap();
-        std::os::unix::fs::symlink("/etc", folder.join("out")).unwrap();
-        std::os::unix::fs::symlink("a", folder.join("in")).unwrap();
-        let view = view(&[(folder.to_str().unwrap(), Use::Searched)]).unwrap();
-        let opened = view.get(0).unwrap();
+    fn input_directory_exposes_only_its_descendants() {
+        let directory = std::env::temp_dir().join(format!("rmq-view-{}", std::process::id()));
+        std::fs::create_dir_all(directory.join("a")).unwrap();
+        std::fs::File::create(directory.join("a/b.yaml")).unwrap();
+        std::os::unix::fs::symlink("/etc", directory.join("out")).unwrap();
+        std::os::unix::fs::symlink("a", directory.join("in")).unwrap();
+        let view = view(&[(directory.to_str().unwrap(), Permission::ReadTree)]).unwrap();
+        let preopen = view.get(0).unwrap();
         for path in ["a/b.yaml", "in/b.yaml"] {
             assert_eq!(
-                opened.resolve(path.as_bytes()),
-                Ok(Target::Below(folder.join("a/b.yaml").canonicalize().unwrap()))
+                preopen.resolve(path.as_bytes()),
+                Ok(Target::Descendant(directory.join("a/b.yaml").canonicalize().unwrap()))
             );
         }
         for path in ["..", "a/../../x", "/etc/passwd", "a//b"] {
-            assert_eq!(opened.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
+            assert_eq!(preopen.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }
-        assert_eq!(opened.resolve(b"out/passwd"), Err(wasi::ERRNO_NOTCAPABLE));
-        std::fs::remove_dir_all(folder).unwrap();
+        assert_eq!(preopen.resolve(b"out/passwd"), Err(wasi::ERRNO_NOTCAPABLE));
+        std::fs::remove_dir_all(directory).unwrap();
     }
 
     #[test]
-    fn a_filled_folder_is_flat() {
-        let view = view(&[("out", Use::Filled)]).unwrap();
-        let folder = view.get(0).unwrap();
-        assert_eq!(folder.resolve(b"service-a.yaml"), Ok(Target::Inside(PathBuf::from("out/service-a.yaml"))));
+    fn output_directory_exposes_only_direct_children() {
+        let view = view(&[("out", Permission::WriteDirectory)]).unwrap();
+        let directory = view.get(0).unwrap();
+        assert_eq!(directory.resolve(b"service-a.yaml"), Ok(Target::Child(PathBuf::from("out/service-a.yaml"))));
         for path in ["..", "../a", "a/b", "/a", "a\\b", "c:", "a/..", "\u{0}", "./a"] {
-            assert_eq!(folder.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
+            assert_eq!(directory.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }
-        assert_eq!(folder.resolve(b"\xff"), Err(wasi::ERRNO_NOTCAPABLE));
+        assert_eq!(directory.resolve(b"\xff"), Err(wasi::ERRNO_NOTCAPABLE));
     }
 
     #[test]
-    fn beside_a_written_file_there_are_parts_alone() {
-        let view = view(&[("conf/a.yaml", Use::Written)]).unwrap();
-        let folder = view.get(1).unwrap();
-        assert_eq!(folder.name, "conf");
-        assert_eq!(folder.resolve(b".1.rmq-part"), Ok(Target::Inside(PathBuf::from("conf/.1.rmq-part"))));
+    fn parent_of_output_file_exposes_only_temp_files() {
+        let view = view(&[("conf/a.yaml", Permission::Write)]).unwrap();
+        let directory = view.get(1).unwrap();
+        assert_eq!(directory.name, "conf");
+        assert_eq!(directory.resolve(b".1.rmq-part"), Ok(Target::Child(PathBuf::from("conf/.1.rmq-part"))));
         for path in ["a.yaml", "b.yaml", "..", "./.1.rmq-part", ".x/.1.rmq-part", "1.rmq-part"] {
-            assert_eq!(folder.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
+            assert_eq!(directory.resolve(path.as_bytes()), Err(wasi::ERRNO_NOTCAPABLE), "{path}");
         }
     }
 
     #[test]
-    fn paths_that_the_guest_cannot_tell_apart_are_one_or_refused() {
-        let same = view(&[("./a", Use::Read), ("a", Use::Written)]).unwrap();
-        let names: Vec<&OsString> = same.0.iter().map(|opened| &opened.name).collect();
+    fn ambiguous_paths_are_merged_or_rejected() {
+        let same = view(&[("./a", Permission::Read), ("a", Permission::Write)]).unwrap();
+        let names: Vec<&OsString> = same.0.iter().map(|preopen| &preopen.name).collect();
         assert_eq!(names, ["./a", "."], "the file, and the folder for its parts");
-        assert!(same.get(0).unwrap().may(Use::Read) && same.get(0).unwrap().may(Use::Written));
-        assert!(view(&[("/a", Use::Read), ("a", Use::Read)]).unwrap_err().to_string().contains("`/a` from `a`"));
-        assert!(view(&[("", Use::Read)]).unwrap().get(0).is_none());
+        assert!(same.get(0).unwrap().allows(Permission::Read) && same.get(0).unwrap().allows(Permission::Write));
+        assert!(
+            view(&[("/a", Permission::Read), ("a", Permission::Read)])
+                .unwrap_err()
+                .to_string()
+                .contains("`/a` from `a`")
+        );
+        assert!(view(&[("", Permission::Read)]).unwrap().get(0).is_none());
     }
 }

@@ -1,32 +1,30 @@
-//! `rmq` for the browser: strings in, JSON out; no logic.
+//! The WebAssembly bindings of `rmq` for the web UI. The logic stays in the library.
 //!
-//! Each export takes one JSON text and returns one. Its request holds what the arguments of the command line hold, its
-//! response what the command prints: the same bytes, the same findings, the same exit code. Offsets are those of
-//! JavaScript: UTF-16 units.
+//! Each export accepts a JSON request and returns a JSON response. The request mirrors the CLI arguments, and the
+//! response has the same output, findings and exit code as the CLI. Offsets are UTF-16 code units, as in JavaScript.
 //!
-//! The module is built twice: whole, and without the feature `later`, which is what the page loads first.
+//! The module is built twice: with all calls, and without the `later` feature. The web UI loads the smaller one first.
 //!
-//! An export throws only when the request is not of the form that its page describes: a fault of the caller, never of
-//! the texts in it.
+//! An export throws only for a malformed request, which is a bug in the caller. Invalid user input produces findings.
 
-mod answer;
 mod calls;
 mod request;
+mod response;
 mod utf16;
 
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
-/// Declares the exports: each is the call of the module of the same name.
+/// Declares exports. Each one calls the handler in the module of the same name.
 macro_rules! exports {
-    ($when:ident, $on_error:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
+    ($group:ident, $on_error:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
         $(#[$doc])*
         ///
         /// # Errors
         ///
-        /// When the request is not of its form.
+        /// The request is malformed.
         #[wasm_bindgen(js_name = $js)]
         pub fn $name(request: &str) -> Result<String, JsError> {
-            Ok(answer::answer(request, calls::$when::$name::answer, answer::OnError::$on_error)?)
+            Ok(response::serve(request, calls::$group::$name::handle, response::OnError::$on_error)?)
         }
     )+};
 }
@@ -34,11 +32,11 @@ macro_rules! exports {
 exports! { start, Drop:
     /// Renders the manifests of a cluster, as `rmq render` does.
     render as render;
-    /// Tells what a text of values gives, without defaults.
+    /// Returns the values that a file sets explicitly.
     given as given;
-    /// Changes one value of a text where it stands.
+    /// Edits one value in place.
     edit as edit;
-    /// Tells where a value of a text stands.
+    /// Returns the range of a value in a values file.
     locate as locate;
 }
 
@@ -46,42 +44,42 @@ exports! { start, Drop:
 exports! { later, Drop:
     /// Returns the commands that install a cluster.
     commands as commands;
-    /// Tells why one object of a cluster is as it is.
+    /// Explains the design decisions in one rendered object.
     reasons as reasons;
-    /// Tells every field of the values, for a form.
+    /// Lists every field in the values schema, for the form.
     fields as fields;
-    /// Tells what may stand at a place of a text.
+    /// Returns the completions at a cursor position.
     complete as complete;
-    /// Tells what the key at a place of a text is for.
+    /// Returns the documentation of the key at a cursor position.
     hover as hover;
-    /// Prints the lines of a strategy for CoreDNS, as `rmq coredns hosts|zone|rewrite` does.
+    /// Prints the CoreDNS configuration for a strategy, as `rmq coredns hosts|zone|rewrite` does.
     coredns as coredns;
-    /// Prints what a distribution has for names of others, as `rmq coredns custom` does.
+    /// Prints the custom DNS configuration for a Kubernetes distribution, as `rmq coredns custom` does.
     coredns_custom as corednsCustom;
-    /// Puts the names of a cluster into a Corefile, as `rmq coredns merge` does.
+    /// Merges a cluster's DNS names into a Corefile, as `rmq coredns merge` does.
     coredns_merge as corednsMerge;
-    /// Prints hosts lines, as `rmq hosts` does.
+    /// Prints hosts file entries, as `rmq hosts` does.
     hosts as hosts;
-    /// Prints a program that connects, as `rmq client` does.
+    /// Prints an example client, as `rmq client` does.
     client as client;
     /// Prints every address of a cluster, as `rmq addresses` does.
     addresses as addresses;
-    /// Tells what a client needs where it runs, as `rmq addresses --from` does.
+    /// Reports how a client connects from a given location, as `rmq addresses --from` does.
     reach as reach;
-    /// Draws the map of a cluster, and reports the effect of a failure.
+    /// Draws the diagram of a cluster, and reports the effect of a failure.
     map as map;
-    /// Draws the map of the cluster that manifests of anyone describe, and tells what comes of a loss.
+    /// Draws the diagram of third-party manifests, and reports the effect of a failure.
     survey as survey;
-    /// Tells what a change does to a cluster that runs, as `rmq plan` does.
+    /// Predicts the effect of a change on a running cluster, as `rmq plan` does.
     plan as plan;
-    /// Changes a stream of manifests, as `rmq post-render` does.
+    /// Post-renders manifests, as `rmq post-render` does.
     post_render as postRender;
-    /// Tells what the words of the other calls may be.
+    /// Lists the valid values for the enumerated fields of other requests.
     choices as choices;
 }
 
 #[cfg(feature = "later")]
 exports! { later, Keep:
-    /// Tells what is wrong with manifests and config files of anyone, as `rmq lint` does.
+    /// Lints third-party manifests and config files, as `rmq lint` does.
     lint as lint;
 }

@@ -1,26 +1,26 @@
-//! What several requests hold.
+//! Types that several requests share.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::values::Input;
 use serde::Deserialize;
 
-/// A text with the name that findings show.
+/// An input file.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Text {
-    /// The name.
+pub(crate) struct File {
+    /// The file name that findings show.
     pub(crate) name: String,
-    /// The text.
+    /// The contents.
     pub(crate) text: String,
 }
 
-/// A cluster by its values; everything may be left out.
+/// The values and release of a cluster. Every field is optional.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub(crate) struct Cluster {
-    /// The texts of `-f`.
-    values: Vec<Text>,
+    /// The files of `-f`.
+    values: Vec<File>,
     /// `--set`.
     set: Vec<String>,
     /// `--set-string`.
@@ -33,11 +33,11 @@ pub(crate) struct Cluster {
     namespace: Option<String>,
 }
 
-/// A flag with its texts and what they are to the library.
+/// A flag's name, its arguments, and the `Input` variant for them.
 type Flag = (&'static str, Vec<String>, fn(rmq::diagnostic::source::SourceId) -> Input);
 
 impl Cluster {
-    /// Keeps the texts; returns what each of them is, and the name and namespace that were asked for.
+    /// Adds the inputs to `sources`, and returns them in Helm's order of precedence, with the requested release.
     pub(crate) fn load(self, sources: &mut Sources) -> (Vec<Input>, RequestedRelease) {
         let mut inputs: Vec<Input> =
             self.values.into_iter().map(|file| Input::File(sources.add(file.name, file.text))).collect();
@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn inputs_come_in_helms_order_under_the_names_of_the_flags() {
+    fn inputs_are_in_helm_order_and_named_after_their_flags() {
         let text = r#"{"values": [{"name": "a.yaml", "text": "{}"}], "set": ["x=1", "y=2"], "setJson": ["z={}"]}"#;
         let request: Cluster = serde_json::from_str(text).unwrap();
         let mut sources = Sources::new();
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn a_misspelt_request_is_refused() {
+    fn misspelt_request_is_rejected() {
         for request in [r#"{"setstring": []}"#, r#"{"values": ["mode: dledger"]}"#] {
             assert!(serde_json::from_str::<Cluster>(request).is_err(), "{request}");
         }

@@ -1,52 +1,52 @@
-//! Offsets in bytes of UTF-8 and in units of UTF-16: `rmq` counts the first, JavaScript the second.
+//! Converts between UTF-8 byte offsets, which `rmq` uses, and UTF-16 offsets, which JavaScript uses.
 
 use std::ops::Range as Bytes;
 
-use crate::answer::Range;
+use crate::response::Range;
 
-/// A text with what is needed to convert its offsets, however many are asked for.
+/// An index that converts many offsets in one text without rescanning it.
 #[derive(Debug)]
-pub(crate) struct Units<'a> {
+pub(crate) struct Utf16Index<'a> {
     text: &'a str,
-    /// The byte and the unit of a character every so often, the first one included.
-    marks: Vec<(usize, usize)>,
+    /// The byte offset and UTF-16 offset of characters at regular intervals, starting with the first.
+    checkpoints: Vec<(usize, usize)>,
 }
 
-/// How many bytes lie between two marks at least.
-const STEP: usize = 1024;
+/// The approximate distance between two checkpoints.
+const CHECKPOINT_BYTES: usize = 1024;
 
-impl<'a> Units<'a> {
-    /// Reads a text once.
-    pub(crate) fn of(text: &'a str) -> Self {
-        let mut marks = Vec::with_capacity(text.len() / STEP + 1);
+impl<'a> Utf16Index<'a> {
+    pub(crate) fn new(text: &'a str) -> Self {
+        let mut checkpoints = Vec::with_capacity(text.len() / CHECKPOINT_BYTES + 1);
         let mut unit = 0;
         for (byte, character) in text.char_indices() {
-            if byte >= marks.len() * STEP {
-                marks.push((byte, unit));
+            if byte >= checkpoints.len() * CHECKPOINT_BYTES {
+                checkpoints.push((byte, unit));
             }
             unit += character.len_utf16();
         }
-        Self { text, marks }
+        Self { text, checkpoints }
     }
 
-    /// Returns the units of a range of bytes.
+    /// Converts a byte range to a UTF-16 range.
     pub(crate) fn range(&self, bytes: &Bytes<usize>) -> Range {
-        Range { from: self.at(bytes.start), to: self.at(bytes.end) }
+        Range { from: self.utf16_offset(bytes.start), to: self.utf16_offset(bytes.end) }
     }
 
-    /// Returns the unit at a byte; the end for one past it, the character for one inside of it.
-    pub(crate) fn at(&self, byte: usize) -> usize {
-        let next = self.marks.partition_point(|(mark, _)| *mark <= byte);
-        let (start, unit) = next.checked_sub(1).and_then(|last| self.marks.get(last)).copied().unwrap_or_default();
-        let behind = self.text.get(start..).unwrap_or_default();
-        let inside = |(at, character): &(usize, char)| start + at + character.len_utf8() <= byte;
-        unit + behind.char_indices().take_while(inside).map(|(_, character)| character.len_utf16()).sum::<usize>()
+    /// Converts a byte offset. It is clamped to the end of the text, and rounded down to a character boundary.
+    pub(crate) fn utf16_offset(&self, byte: usize) -> usize {
+        let next = self.checkpoints.partition_point(|(checkpoint, _)| *checkpoint <= byte);
+        let (start, unit) =
+            next.checked_sub(1).and_then(|last| self.checkpoints.get(last)).copied().unwrap_or_default();
+        let rest = self.text.get(start..).unwrap_or_default();
+        let ends_before = |(at, character): &(usize, char)| start + at + character.len_utf8() <= byte;
+        unit + rest.char_indices().take_while(ends_before).map(|(_, character)| character.len_utf16()).sum::<usize>()
     }
 }
 
-/// Returns the byte at a unit; the end for one past it, the character for one inside of it.
+/// Converts a UTF-16 offset. It is clamped to the end of the text, and rounded down to a character boundary.
 #[cfg(any(feature = "later", test))]
-pub(crate) fn byte(text: &str, unit: usize) -> usize {
+pub(crate) fn byte_offset(text: &str, unit: usize) -> usize {
     let mut units = 0;
     for (byte, character) in text.char_indices() {
         units += character.len_utf16();
@@ -62,24 +62,32 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_offset_of_a_mixed_text_goes_there_and_back() {
+    fn every_offset_of_mixed_text_round_trips() {
         let text: String = ["plain, ", "中文：", "🚀", "é\r\n"].concat().repeat(400);
-        let units = Units::of(&text);
+        let index = Utf16Index::new(&text);
         let mut expected = 0;
         for (at, character) in text.char_indices() {
-            assert_eq!(units.at(at), expected, "byte {at}");
-            assert_eq!(byte(&text, expected), at, "unit {expected}");
+            assert_eq!(index.utf16_offset(at), expected, "byte {at}");
+            assert_eq!(byte_offset(&text, expected), at, "unit {expected}");
             for inside in 1..character.len_utf8() {
-                assert_eq!(units.at(at + inside), expected, "inside of {character}");
+                assert_eq!(index.utf16_offset(at + inside), expected, "inside of {character}");
             }
             expected += character.len_utf16();
         }
-        assert_eq!((units.at(text.len()), units.at(text.len() + 9)), (expected, expected));
-        assert_eq!((byte(&text, expected), byte(&text, expected + 9)), (text.len(), text.len()));
+        assert_eq!((index.utf16_offset(text.len()), index.utf16_offset(text.len() + 9)), (expected, expected));
+        assert_eq!((byte_offset(&text, expected), byte_offset(&text, expected + 9)), (text.len(), text.len()));
     }
 
     #[test]
-    fn an_empty_text_has_one_place() {
-        assert_eq!((Units::of("").at(0), Units::of("").at(3), byte("", 0), byte("", 3)), (0, 0, 0, 0));
+    fn every_offset_of_empty_text_is_zero() {
+        assert_eq!(
+            (
+                Utf16Index::new("").utf16_offset(0),
+                Utf16Index::new("").utf16_offset(3),
+                byte_offset("", 0),
+                byte_offset("", 3)
+            ),
+            (0, 0, 0, 0)
+        );
     }
 }

@@ -12,14 +12,19 @@ use crate::cluster::{Advertised, External, Fact, Listener, Release, Role, naming
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::k8s::PortRange;
 use crate::k8s::documents::{self, Object};
+use crate::k8s::view::{Container, POD_SPEC, PodSpec};
 use crate::rocketmq::Version;
 use crate::values::{DnsStrategy, Exposure, LoadBalancer, Pairs, TrafficPolicy};
-use crate::yaml::{FieldPath, Node};
+use crate::yaml::Node;
 
 /// Returns `None` without a broker. `namespace` applies to objects that name none.
 pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<(Access, Assumptions)> {
-    let found = topology.found;
-    let workload = found.parts.iter().filter(|part| part.role == Role::Broker).find_map(|part| found.workload(part))?;
+    let inventory = topology.inventory;
+    let workload = inventory
+        .parts
+        .iter()
+        .filter(|component| component.role == Role::Broker)
+        .find_map(|component| inventory.workload(component))?;
     let mut assumptions = Assumptions::default();
     let (named, domain) = dns_suffix(topology);
     let namespace = workload.identity.namespace.as_deref().or(namespace).or(named.as_deref()).unwrap_or_else(|| {
@@ -94,8 +99,11 @@ fn dns_suffix(topology: &Topology<'_>) -> (Option<String>, Option<String>) {
 fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
     let brokers = || endpoints.iter().filter(|endpoint| endpoint.role == Role::Broker);
     let may_be_exposed = |broker: &Server<'_>| {
-        let has_host_port = broker.part.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
-        has_host_port || broker.workload.is_on_host_network || broker.services.iter().any(|one| one.door().is_some())
+        let has_host_port =
+            broker.component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
+        has_host_port
+            || broker.workload.is_on_host_network
+            || broker.services.iter().any(|service| service.door().is_some())
     };
     let is_exposed = |broker: &Server<'_>| {
         if broker.is_config_known {
@@ -145,7 +153,7 @@ fn external(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
 fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> bool {
     let servers = || topology.with_role(Role::Broker).chain(topology.with_role(Role::Proxy));
     let has_acl = |server: &Server<'_>| {
-        let reads_file = server.part.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
+        let reads_file = server.component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
         let key = if server.role() == Role::Proxy { "enableACL" } else { "aclEnable" };
         server.is_enabled("authenticationEnabled") || (reads_file && server.is_enabled(key))
     };
@@ -190,13 +198,12 @@ fn tls(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
 
 /// Returns the first topic for normal messages in the arguments of the topics Job: `topic NAME QUEUES TYPE`.
 fn first_topic(object: &Object<'_>) -> Option<String> {
-    let pod =
-        object.node.at(&FieldPath::from(["spec", "template", "spec"])).filter(|_| object.identity.kind == "Job")?;
-    let arguments = pod.items("containers").iter().flat_map(|container| container.items("args"));
+    let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC]).filter(|_| object.identity.kind == "Job")?;
+    let arguments = pod.containers().flat_map(Container::args);
     arguments.filter_map(Node::as_str).find_map(|argument| {
-        let mut words = argument.strip_prefix("topic ")?.split(' ');
+        let mut fields = argument.strip_prefix("topic ")?.split(' ');
         let is_valid = |name: &&str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"%|_-".contains(&byte));
-        let name = words.next().filter(is_valid)?;
-        matches!(words.nth(1), None | Some("NORMAL" | "-")).then(|| name.to_owned())
+        let name = fields.next().filter(is_valid)?;
+        matches!(fields.nth(1), None | Some("NORMAL" | "-")).then(|| name.to_owned())
     })
 }

@@ -16,14 +16,15 @@ pub(crate) struct ClosedPort {
 }
 
 pub(super) fn all(topology: &Topology<'_>, policies: &Policies) -> Vec<ClosedPort> {
-    topology.servers.iter().filter_map(|server| of_server(topology, policies, server)).flatten().collect()
+    topology.servers.iter().filter_map(|server| server_ports(topology, policies, server)).flatten().collect()
 }
 
 /// Returns the ports of a server if all of them are closed: a proxy needs only one of its two protocols.
-fn of_server(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
-    let mut parts = topology.found.parts_of(server.workload);
-    let has_proxy =
-        parts.any(|part| part.role == Role::Proxy || part.program().is_some_and(Program::is_broker_with_proxy));
+fn server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
+    let mut components = topology.inventory.parts_of(server.workload);
+    let has_proxy = components.any(|component| {
+        component.role == Role::Proxy || component.program().is_some_and(Program::is_broker_with_proxy)
+    });
     let listeners: &[Listener] = match server.role() {
         Role::Proxy => &[Listener::Main, Listener::Grpc],
         // Clients can use a proxy in the same Pod instead.

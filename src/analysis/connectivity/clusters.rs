@@ -1,4 +1,4 @@
-//! Tells independent RocketMQ clusters in one input apart, by the servers that their workloads connect to.
+//! Separates independent RocketMQ clusters in one input, by the servers that their workloads connect to.
 
 use std::collections::BTreeMap;
 
@@ -7,26 +7,27 @@ use super::topology::Topology;
 use crate::analysis::discovery::Found;
 use crate::cluster::Role;
 
-/// Returns the workload indexes of each cluster, in input order; nothing unless there are several clusters.
+/// Returns the workload indexes of each cluster, in input order. Empty unless there are several clusters.
 ///
 /// A cluster has brokers and name servers. Brokers whose name servers are not in the input form one further cluster.
-/// Any other unconnected workload counts for the only cluster in its namespace.
+/// Any other unconnected workload belongs to the cluster in its namespace, if there is exactly one.
 pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
-    let found = topology.found;
-    let components = components(found.workloads.len(), connections::workload_links(topology));
+    let inventory = topology.inventory;
+    let subgraphs = connected_components(inventory.workloads.len(), connections::workload_links(topology));
     let (mut clusters, mut other_brokers, mut unconnected) = (Vec::new(), Vec::new(), Vec::new());
-    for component in components {
-        match [Role::Broker, Role::NameServer].map(|role| has_role(found, &component, role)) {
-            [true, true] => clusters.push(component),
-            [true, false] => other_brokers.extend(component),
-            [false, _] => unconnected.extend(component),
+    for members in subgraphs {
+        match [Role::Broker, Role::NameServer].map(|role| has_role(inventory, &members, role)) {
+            [true, true] => clusters.push(members),
+            [true, false] => other_brokers.extend(members),
+            [false, _] => unconnected.extend(members),
         }
     }
     if clusters.len() < 2 {
         return Vec::new();
     }
     clusters.extend((!other_brokers.is_empty()).then_some(other_brokers));
-    let namespace = |index: usize| found.workloads.get(index).and_then(|one| one.identity.namespace.as_deref());
+    let namespace =
+        |index: usize| inventory.workloads.get(index).and_then(|workload| workload.identity.namespace.as_deref());
     let mut owners = BTreeMap::new();
     for (number, cluster) in clusters.iter().enumerate() {
         for index in cluster {
@@ -46,30 +47,30 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     clusters
 }
 
-fn has_role(found: &Found, workloads: &[usize], role: Role) -> bool {
-    let workloads = workloads.iter().filter_map(|index| found.workloads.get(*index));
-    workloads.flat_map(|workload| found.parts_of(workload)).any(|part| part.role == role)
+fn has_role(inventory: &Found, workloads: &[usize], role: Role) -> bool {
+    let workloads = workloads.iter().filter_map(|index| inventory.workloads.get(*index));
+    workloads.flat_map(|workload| inventory.parts_of(workload)).any(|component| component.role == role)
 }
 
 /// Returns the connected components of a graph, ordered by their first vertex.
-fn components(vertices: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<usize>> {
+fn connected_components(vertices: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<usize>> {
     let mut neighbours = vec![Vec::new(); vertices];
-    for (from, to) in edges.into_iter().flat_map(|[one, other]| [(one, other), (other, one)]) {
+    for (from, to) in edges.into_iter().flat_map(|[left, right]| [(left, right), (right, left)]) {
         if let Some(list) = neighbours.get_mut(from) {
             list.push(to);
         }
     }
     let mut unvisited: Vec<Option<Vec<usize>>> = neighbours.into_iter().map(Some).collect();
-    let mut components = Vec::new();
+    let mut subgraphs = Vec::new();
     for start in 0..vertices {
-        let (mut component, mut pending) = (Vec::new(), vec![start]);
+        let (mut members, mut pending) = (Vec::new(), vec![start]);
         while let Some(vertex) = pending.pop() {
             if let Some(next) = unvisited.get_mut(vertex).and_then(Option::take) {
-                component.push(vertex);
+                members.push(vertex);
                 pending.extend(next);
             }
         }
-        components.extend((!component.is_empty()).then_some(component));
+        subgraphs.extend((!members.is_empty()).then_some(members));
     }
-    components
+    subgraphs
 }

@@ -6,15 +6,19 @@ use super::obstacles::{Check, all, blocks, unknown};
 use super::reasons;
 use super::route::AdvertisedHost;
 use super::server::Server;
-use super::topology::{FAN_OUT, Resolution, Topology};
+use super::topology::{MAX_FAN_OUT, Resolution, Topology};
 use crate::cluster::{Listener, Role};
 use crate::yaml::Value;
 
 impl<'a> Topology<'a> {
     /// Checks that a role that is in the manifests has Pods, and that live workloads have a ready one.
     pub(super) fn running(&self, role: Role) -> Check {
-        let found = self.found;
-        let first = found.parts.iter().filter(|part| part.role == role).find_map(|part| found.workload(part))?;
+        let inventory = self.inventory;
+        let first = inventory
+            .parts
+            .iter()
+            .filter(|component| component.role == role)
+            .find_map(|component| inventory.workload(component))?;
         if self.with_role(role).next().is_none() {
             return Some(blocks(reasons::NO_REPLICAS, &first.identity));
         }
@@ -35,7 +39,7 @@ impl<'a> Topology<'a> {
         if !self.has_name_servers {
             return None;
         }
-        if self.is_dead(server, &list, Role::NameServer) {
+        if self.is_unreachable(server, &list, Role::NameServer) {
             return Some(blocks(reasons::DEAD_NAME_SERVER_LIST, identity));
         }
         if server.role() == Role::Broker && self.misses_name_servers(server, &list) {
@@ -51,13 +55,13 @@ impl<'a> Topology<'a> {
     /// Checks that the controller list of a broker leads to a controller. Without one, no broker becomes master.
     pub(super) fn election(&self, broker: &Server<'a>) -> Check {
         let list = broker.setting("controllerAddr").filter(|_| broker.is_enabled("enableControllerMode"))?;
-        self.is_dead(broker, &list, Role::Controller)
+        self.is_unreachable(broker, &list, Role::Controller)
             .then(|| unknown(reasons::DEAD_CONTROLLER_LIST, &broker.workload.identity))
     }
 
     /// Returns true if a list has fewer addresses than its name servers have Pods. Name servers share no state.
     fn misses_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
-        let mut addresses = list.split(';').filter(|one| !one.trim().is_empty());
+        let mut addresses = list.split(';').filter(|address| !address.trim().is_empty());
         let count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);
         let Some(Resolution::Servers(servers)) = addresses.next().map(|first| self.resolve(broker, first)) else {
             return false;
@@ -67,18 +71,18 @@ impl<'a> Topology<'a> {
     }
 
     /// Returns true if no address in a list can lead to a server with this role.
-    fn is_dead(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
+    fn is_unreachable(&self, from: &Server<'a>, list: &str, role: Role) -> bool {
         // A controller can be embedded in a name server.
         let has_role = |(index, _): &(usize, u16)| {
             self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role()))
         };
-        let is_dead = |address: &str| match self.resolve(from, address) {
+        let is_unreachable = |address: &str| match self.resolve(from, address) {
             Resolution::Servers(servers) => !servers.iter().any(has_role),
             Resolution::Nowhere => true,
             Resolution::Unknown => false,
         };
-        let mut addresses = list.split(';').filter(|one| !one.trim().is_empty()).take(FAN_OUT).peekable();
-        addresses.peek().is_some() && addresses.all(is_dead)
+        let mut addresses = list.split(';').filter(|address| !address.trim().is_empty()).take(MAX_FAN_OUT).peekable();
+        addresses.peek().is_some() && addresses.all(is_unreachable)
     }
 
     /// Checks that no two broker Pods register the same address.
@@ -90,8 +94,9 @@ impl<'a> Topology<'a> {
                 AdvertisedHost::External(host) => (host, None),
                 AdvertisedHost::Unknown | AdvertisedHost::PodIp => return None,
             };
-            let has_twins = !broker.workload.is_stateful() && broker.workload.count() > 1;
-            let is_shared = has_twins || !seen.insert(format!("{namespace:?} {host}:{}", broker.port(Listener::Main)?));
+            let has_identical_replicas = !broker.workload.is_stateful() && broker.workload.count() > 1;
+            let is_shared = has_identical_replicas
+                || !seen.insert(format!("{namespace:?} {host}:{}", broker.port(Listener::Main)?));
             is_shared.then(|| unknown(reasons::SHARED_ADDRESS, &broker.workload.identity))
         })
     }

@@ -6,7 +6,7 @@ use std::net::IpAddr;
 use super::policy::{DNS_PORT, Decision, Peer, Pod, Policies};
 use super::route::AdvertisedHost;
 use super::server::Server;
-use super::topology::{FAN_OUT, Resolution, Topology};
+use super::topology::{MAX_FAN_OUT, Resolution, Topology};
 use crate::analysis::discovery::Place;
 use crate::cluster::{Listener, Role};
 use crate::k8s::documents::Identity;
@@ -65,14 +65,14 @@ pub(super) fn blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<Block
         for link in directory.links(topology, from) {
             let Some((to, destination)) = topology.servers.get(link.to).zip(pods.get(link.to)) else { continue };
             // Policies do not apply inside a Pod.
-            if from.part.workload == to.part.workload && from.ordinal == to.ordinal {
+            if from.component.workload == to.component.workload && from.ordinal == to.ordinal {
                 continue;
             }
             let default = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
             let direct = (decide(policies, source, destination, &link), link.port.unwrap_or(default));
             for (decision, port) in [direct].into_iter().chain(link.is_by_name.then(|| (dns.clone(), DNS_PORT))) {
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
-                let key = (from.part.workload, from.role(), to.part.workload, link.role, port, is_certain);
+                let key = (from.component.workload, from.role(), to.component.workload, link.role, port, is_certain);
                 let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
                 blocked.push(BlockedConnection {
                     from: from.workload.identity.clone(),
@@ -96,7 +96,7 @@ pub(super) fn workload_links(topology: &Topology<'_>) -> Vec<[usize; 2]> {
     for from in topology.servers.iter().filter(|server| !matches!(server.role(), Role::Console | Role::Exporter)) {
         let links = directory.links(topology, from);
         let targets = links.iter().filter_map(|link| topology.servers.get(link.to));
-        pairs.extend(targets.map(|to| [from.part.workload, to.part.workload]));
+        pairs.extend(targets.map(|to| [from.component.workload, to.component.workload]));
     }
     pairs
 }
@@ -116,11 +116,14 @@ pub(super) fn cut_off<'b>(
         format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
     }));
     let (mut counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
-    for one in blocked.iter().filter(|one| one.is_certain && (one.from_role, one.to_role) == (from, to)) {
-        let count = counts.entry(one.from.key()).or_default();
-        *count += usize::from(targets.contains(&format!("{} {}", one.to.key(), one.port)));
-        if *count == targets.len() || (one.port == DNS_PORT && to == Role::NameServer) {
-            cut_off.insert(one.from.key(), &one.policy);
+    for connection in blocked
+        .iter()
+        .filter(|connection| connection.is_certain && (connection.from_role, connection.to_role) == (from, to))
+    {
+        let count = counts.entry(connection.from.key()).or_default();
+        *count += usize::from(targets.contains(&format!("{} {}", connection.to.key(), connection.port)));
+        if *count == targets.len() || (connection.port == DNS_PORT && to == Role::NameServer) {
+            cut_off.insert(connection.from.key(), &connection.policy);
         }
     }
     cut_off
@@ -181,7 +184,8 @@ impl<'a> Directory<'a> {
                 let first = links.first().and_then(|link| Some((topology.servers.get(link.to)?, link.is_certain)));
                 let Some((name_server, is_certain)) = first else { return links };
                 let brokers = self.registered.get(&name_server.workload.place).into_iter().flatten();
-                let to_brokers = brokers.take(8 * FAN_OUT).filter_map(|to| advertised(topology, *to, Listener::Main));
+                let to_brokers =
+                    brokers.take(8 * MAX_FAN_OUT).filter_map(|to| advertised(topology, *to, Listener::Main));
                 links.extend(to_brokers.map(|link| Link { is_certain, ..link }));
                 links
             }
@@ -195,13 +199,13 @@ impl<'a> Directory<'a> {
         if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
             return links;
         }
-        let near = self.name_servers.get(&from.namespace()).or_else(|| self.name_servers.get(&None));
+        let in_namespace = self.name_servers.get(&from.namespace()).or_else(|| self.name_servers.get(&None));
         let link = |to: &usize| {
             let port = topology.servers.get(*to)?.port(Listener::Main);
             let role = Role::NameServer;
             Some(Link { to: *to, role, port, is_by_name: true, is_translated: false, is_certain: false })
         };
-        near.into_iter().flatten().take(FAN_OUT).filter_map(link).collect()
+        in_namespace.into_iter().flatten().take(MAX_FAN_OUT).filter_map(link).collect()
     }
 
     /// A slave replicates messages from its master's HA port, and topics from its VIP port.
@@ -209,8 +213,10 @@ impl<'a> Directory<'a> {
         let is_elected = from.is_elected();
         let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.groups.get(&key));
         let mut links = Vec::new();
-        for to in group.into_iter().flatten().take(FAN_OUT).copied() {
-            let Some(master) = topology.servers.get(to).filter(|one| is_elected || !one.is_slave()) else { continue };
+        for to in group.into_iter().flatten().take(MAX_FAN_OUT).copied() {
+            let Some(master) = topology.servers.get(to).filter(|server| is_elected || !server.is_slave()) else {
+                continue;
+            };
             let is_by_name = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
             let port = master.port(Listener::Replication);
             if port.is_some() || !master.is_config_known {
@@ -237,13 +243,13 @@ fn resolved<'a, 't>(
     addresses: impl Iterator<Item = &'t str>,
     role: Role,
 ) -> Vec<Link> {
-    let servers = addresses.take(FAN_OUT).flat_map(|address| match topology.resolve(from, address) {
+    let servers = addresses.take(MAX_FAN_OUT).flat_map(|address| match topology.resolve(from, address) {
         Resolution::Servers(servers) => servers,
         Resolution::Nowhere | Resolution::Unknown => Vec::new(),
     });
     let link =
         |(to, port)| Link { to, role, port: Some(port), is_by_name: true, is_translated: false, is_certain: true };
-    servers.take(FAN_OUT).map(link).collect()
+    servers.take(MAX_FAN_OUT).map(link).collect()
 }
 
 /// Returns the link to a broker at the address that it registers.

@@ -61,7 +61,7 @@ impl<'a> Endpoints<'_, 'a> {
             *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_single_replica(server)
         };
         let mut inner: Vec<_> =
-            server.ports().iter().filter(is_inner).map(|(one, port)| (*one, u32::from(*port))).collect();
+            server.ports().iter().filter(is_inner).map(|(listener, port)| (*listener, u32::from(*port))).collect();
         // `Endpoint::is_grpc` needs the protocol of a proxy port if the number does not imply it.
         if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
             inner.push((listener, u32::from(service_port)));
@@ -101,7 +101,9 @@ impl<'a> Endpoints<'_, 'a> {
             }
             (_, Some(pod)) => (format!("{pod}.{governing}"), port),
             (Some(route), None) => (name(route.service), port),
-            (None, None) => (server.services.first().map_or_else(|| governing.to_owned(), |one| name(one)), port),
+            (None, None) => {
+                (server.services.first().map_or_else(|| governing.to_owned(), |service| name(service)), port)
+            }
         }
     }
 
@@ -114,7 +116,8 @@ impl<'a> Endpoints<'_, 'a> {
         };
         // Both ports of a proxy are at one address, unless a different Service exposes each.
         let same_route = |other: Exposed<'a>| {
-            other.kind == route.kind && other.service.map(|one| &one.place) == route.service.map(|one| &one.place)
+            other.kind == route.kind
+                && other.service.map(|service| &service.place) == route.service.map(|service| &service.place)
         };
         let is_advertised = match server.role() {
             Role::Proxy if listener == Listener::Grpc => {
@@ -150,8 +153,8 @@ impl<'a> Endpoints<'_, 'a> {
 
     /// Returns the host of the first rule of an Ingress that routes to a server.
     fn ingress(&self, server: &Server<'a>) -> Option<Outside> {
-        let service = self.topology.found.ingress_to(server.workload)?;
-        let mut ingresses = self.topology.found.ingresses.iter().take(super::topology::FAN_OUT);
+        let service = self.topology.inventory.ingress_to(server.workload)?;
+        let mut ingresses = self.topology.inventory.ingresses.iter().take(super::topology::MAX_FAN_OUT);
         let ingress = ingresses.find(|ingress| ingress.services.first().is_some_and(|first| first == service))?;
         let spec = self.topology.object(&ingress.place)?.get("spec")?;
         let host = spec.items("rules").first()?.get("host").and_then(Node::as_str).filter(|host| is_host(host))?;

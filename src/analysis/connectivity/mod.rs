@@ -2,7 +2,7 @@
 //!
 //! Values take the same path: they are rendered first, so that values and their manifests get the same answer.
 //!
-//! **Invariant:** a verdict is certain only if every hop was checked. Anything that the input does not show makes it unsure.
+//! **Invariant:** a verdict is certain only if every hop was checked. Missing information makes it uncertain.
 
 mod access;
 mod closed_ports;
@@ -36,30 +36,30 @@ use topology::Topology;
 /// Returns how clients connect; `None` if there is no broker.
 ///
 /// `trees` are the parsed documents, indexed by `Place::document`. `namespace` applies to objects that name none.
-pub(crate) fn connectivity(found: &Found, trees: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
-    let topology = Topology::new(found, trees);
+pub(crate) fn connectivity(inventory: &Found, trees: &[Node], namespace: Option<&str>) -> Option<Connectivity> {
+    let topology = Topology::new(inventory, trees);
     let (access, assumptions) = access::build(&topology, namespace)?;
     let policies = Policies::new(trees, topology.servers.len());
     let checks = Checks::new(&topology, &policies, &connections::blocked(&topology, &policies));
     Some(Connectivity { access, obstacles: POSITIONS.map(|position| checks.at(position)), assumptions })
 }
 
-/// Returns the workload indexes of each independent cluster; nothing unless there are several clusters.
-pub(crate) fn clusters(found: &Found, trees: &[Node]) -> Vec<Vec<usize>> {
-    if found.parts.iter().filter(|part| part.role == Role::NameServer).count() < 2 {
+/// Returns the workload indexes of each independent cluster. Empty unless there are several clusters.
+pub(crate) fn clusters(inventory: &Found, trees: &[Node]) -> Vec<Vec<usize>> {
+    if inventory.parts.iter().filter(|component| component.role == Role::NameServer).count() < 2 {
         return Vec::new();
     }
-    clusters::split(&Topology::new(found, trees))
+    clusters::split(&Topology::new(inventory, trees))
 }
 
 /// Returns the addresses alone, without checking the routes to them.
-pub(crate) fn access(found: &Found, trees: &[Node], namespace: Option<&str>) -> Option<Access> {
-    access::build(&Topology::new(found, trees), namespace).map(|(access, _)| access)
+pub(crate) fn access(inventory: &Found, trees: &[Node], namespace: Option<&str>) -> Option<Access> {
+    access::build(&Topology::new(inventory, trees), namespace).map(|(access, _)| access)
 }
 
 /// Returns how clients connect to a cluster that values declare.
 ///
-/// `rendered` is discovered in its manifests, if they render. `unpatched` is the same without the patches, if it has any.
+/// `rendered` is discovered in its manifests, if they render. `unpatched` is the same without any patches.
 pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpatched: Option<Access>) -> Connectivity {
     let Some(rendered) = rendered else {
         let unknown = || Some(Obstacle { effect: Effect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
@@ -67,8 +67,8 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
         return Connectivity { access: declared, obstacles, assumptions: Assumptions::default() };
     };
     let unpatched = unpatched.unwrap_or_else(|| rendered.access.clone());
-    // The places of the assumptions are in the rendered text, which users do not see.
-    let security = rendered.assumptions.security.iter().map(|one| one.clone().at(None)).collect();
+    // The locations of the assumptions are in the rendered text, which users do not see.
+    let security = rendered.assumptions.security.iter().map(|finding| finding.clone().at(None)).collect();
     let assumptions = Assumptions { security, ..Assumptions::default() };
     Connectivity {
         access: values::merge(declared, &unpatched, rendered.access),
@@ -78,20 +78,20 @@ pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpat
 }
 
 /// Returns what `rmq addresses --from` answers for each position; `None` if there is no broker.
-pub(crate) fn verdicts(found: &Found, trees: &[Node]) -> Option<Vec<Reach>> {
-    let connectivity = connectivity(found, trees, None)?;
+pub(crate) fn verdicts(inventory: &Found, trees: &[Node]) -> Option<Vec<Reach>> {
+    let connectivity = connectivity(inventory, trees, None)?;
     Some(POSITIONS.map(|position| connectivity.answer(position).reach).into())
 }
 
 /// Returns the connections between RocketMQ's components that the NetworkPolicies in the input deny, or may deny.
-pub(crate) fn blocked_connections(found: &Found, trees: &[Node]) -> Vec<BlockedConnection> {
-    let topology = Topology::new(found, trees);
+pub(crate) fn blocked_connections(inventory: &Found, trees: &[Node]) -> Vec<BlockedConnection> {
+    let topology = Topology::new(inventory, trees);
     connections::blocked(&topology, &Policies::new(trees, topology.servers.len()))
 }
 
 /// Returns what [`blocked_connections`] returns, and the ports that are closed to all clients.
-pub(crate) fn denied_traffic(found: &Found, trees: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
-    let topology = Topology::new(found, trees);
+pub(crate) fn denied_traffic(inventory: &Found, trees: &[Node]) -> (Vec<BlockedConnection>, Vec<ClosedPort>) {
+    let topology = Topology::new(inventory, trees);
     let policies = Policies::new(trees, topology.servers.len());
     (connections::blocked(&topology, &policies), closed_ports::all(&topology, &policies))
 }

@@ -1,4 +1,4 @@
-//! What in the manifests stops clients at a position, or may stop them.
+//! Finds what blocks, or may block, clients at each network position.
 
 use std::net::IpAddr;
 
@@ -35,7 +35,7 @@ pub(super) struct Checks<'t, 'a> {
     /// What keeps brokers from serving any client.
     cluster: Check,
     /// What keeps proxies from reaching name servers and brokers.
-    behind_proxies: Check,
+    proxy_upstreams: Check,
 }
 
 pub(super) fn blocks(reason: Reason, object: &Identity) -> Obstacle {
@@ -55,7 +55,8 @@ pub(super) fn all(checks: impl IntoIterator<Item = Check>) -> Check {
 fn across(checks: impl Iterator<Item = Check>) -> Check {
     let mut is_partial = false;
     let worst =
-        all(checks.inspect(|check| is_partial |= check.as_ref().is_none_or(|one| one.effect != Effect::Blocks)))?;
+        all(checks
+            .inspect(|check| is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != Effect::Blocks)))?;
     Some(if is_partial && worst.effect == Effect::Blocks {
         Obstacle { effect: Effect::BlocksSome, ..worst }
     } else {
@@ -66,11 +67,11 @@ fn across(checks: impl Iterator<Item = Check>) -> Check {
 impl<'t, 'a> Checks<'t, 'a> {
     pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
         let has_exposed_broker =
-            topology.with_role(Role::Broker).any(|one| topology.external(one, Listener::Main).is_some());
-        let mut checks = Self { topology, policies, has_exposed_broker, cluster: None, behind_proxies: None };
+            topology.with_role(Role::Broker).any(|broker| topology.external(broker, Listener::Main).is_some());
+        let mut checks = Self { topology, policies, has_exposed_broker, cluster: None, proxy_upstreams: None };
         let denied = |roles: &[Role]| {
-            let own = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
-            all(own.map(|connection| Some(unknown(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))))
+            let outgoing = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
+            all(outgoing.map(|connection| Some(unknown(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))))
         };
         let registration = |role: Role| {
             let cut_off = cut_off(topology, blocked, role, Role::NameServer);
@@ -85,7 +86,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         let cluster = all([
             topology.running(Role::Broker),
             topology.running(Role::NameServer),
-            topology.running(Role::Controller).map(|one| Obstacle { effect: Effect::Unknown, ..one }),
+            topology.running(Role::Controller).map(|obstacle| Obstacle { effect: Effect::Unknown, ..obstacle }),
             registration(Role::Broker),
             across(topology.with_role(Role::Broker).map(|broker| topology.election(broker))),
             topology.shared_address(),
@@ -100,14 +101,14 @@ impl<'t, 'a> Checks<'t, 'a> {
         let forwarding = across(topology.with_role(Role::Proxy).map(|proxy| {
             Some(blocks(reasons::POLICY_BEFORE_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
         }));
-        let behind_proxies = all([
+        let proxy_upstreams = all([
             topology.running(Role::Proxy),
             registration(Role::Proxy),
             forwarding,
             to_brokers,
             denied(&[Role::Proxy]),
         ]);
-        (checks.cluster, checks.behind_proxies) = (cluster, behind_proxies);
+        (checks.cluster, checks.proxy_upstreams) = (cluster, proxy_upstreams);
         checks
     }
 
@@ -120,7 +121,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         let no_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
         let no_name_server = no_name_server.map(|broker| unknown(reasons::NO_NAME_SERVER, &broker.workload.identity));
         let through_proxies =
-            |listener| all([to(Role::Proxy, listener), self.cluster.clone(), self.behind_proxies.clone()]);
+            |listener| all([to(Role::Proxy, listener), self.cluster.clone(), self.proxy_upstreams.clone()]);
         Obstacles {
             brokers: all([
                 to(Role::Broker, Listener::Main),
@@ -231,7 +232,7 @@ impl<'t, 'a> Checks<'t, 'a> {
             || broker.pod_name().is_none()
             || (name.pod == broker.pod_name()
                 && broker.workload.service_name.as_deref() == Some(&service.identity.name));
-        if !is_own_pod || !broker.services.iter().any(|own| own.place == service.place) {
+        if !is_own_pod || !broker.services.iter().any(|selecting| selecting.place == service.place) {
             return Err(blocks(reasons::UNRESOLVED_NAME, &service.identity));
         }
         if name.pod.is_some() && !service.is_headless {
@@ -254,7 +255,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         };
         let is_local = |policy| !is_everywhere && self.topology.is_local(service, policy);
         let check = |is_affected: bool, reason| is_affected.then(|| unknown(reason, &service.identity));
-        let own = match route.map(|route| route.kind) {
+        let route_check = match route.map(|route| route.kind) {
             None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_LOCAL),
             // A pinned broker advertises its own node.
             Some(Kind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
@@ -266,7 +267,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         let is_elsewhere = matches!((self.topology.advertised(server), assigned), (AdvertisedHost::External(host), Some(ip))
             if server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip);
         all([
-            own,
+            route_check,
             check(is_elsewhere, reasons::OTHER_IP),
             check(self.has_other_backends(server, service), reasons::OTHER_BACKENDS),
         ])
@@ -287,8 +288,9 @@ impl<'t, 'a> Checks<'t, 'a> {
         let ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
         let port = ports.into_iter().next().filter(|_| !service.is_headless);
         self.topology.backends(service).any(|other| {
-            let is_same_pod = other.part.workload == server.part.workload && other.ordinal == server.ordinal;
-            let has_same_role = self.topology.found.parts_of(other.workload).any(|part| part.role == server.role());
+            let is_same_pod = other.component.workload == server.component.workload && other.ordinal == server.ordinal;
+            let has_same_role =
+                self.topology.inventory.parts_of(other.workload).any(|component| component.role == server.role());
             // A Pod without the named target port is not an endpoint.
             let is_endpoint = port.is_none_or(|port| other.target_port(port).is_some());
             !is_same_pod && is_endpoint && (server.role() == Role::Broker || !has_same_role)
@@ -305,7 +307,7 @@ impl<'t, 'a> Checks<'t, 'a> {
         let client = if position == Position::SameNamespace { Peer::SameNamespace } else { Peer::OtherNamespace };
         let keeps_source = |route: &Exposed<'_>| {
             route.kind == Kind::Host
-                || route.service.is_some_and(|one| self.topology.is_local(one, "externalTrafficPolicy"))
+                || route.service.is_some_and(|service| self.topology.is_local(service, "externalTrafficPolicy"))
         };
         let mut decision = match route {
             None => from(client),

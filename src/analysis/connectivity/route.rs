@@ -84,8 +84,8 @@ impl<'a> Topology<'a> {
                 routes.extend(has_node_port.then(|| route(Kind::NodePort, node_port)));
             }
         }
-        let mut host_ports = server.part.container.iter().flat_map(|container| &container.host_ports);
-        let host_port = host_ports.find(|(own, _)| *own == port).map(|(_, host)| *host);
+        let mut host_ports = server.component.container.iter().flat_map(|container| &container.host_ports);
+        let host_port = host_ports.find(|(container_port, _)| *container_port == port).map(|(_, host)| *host);
         let on_host = if server.workload.is_on_host_network { Some(port) } else { host_port };
         let on_host = on_host.map(|port| Exposed { kind: Kind::Host, service: None, port: Some(port) });
         if server.role() == Role::Broker && server.workload.is_on_host_network {
@@ -98,7 +98,7 @@ impl<'a> Topology<'a> {
 
     /// Returns the route that external clients use for a listener.
     ///
-    /// Brokers and proxies send clients on to an address of their own, so the route must match that address.
+    /// Brokers and proxies redirect clients to their advertised address, so the route must match that address.
     pub(super) fn external(&self, server: &Server<'a>, listener: Listener) -> Option<Exposed<'a>> {
         let port = server.port(listener)?;
         let routes = self.exposures(server, port);
@@ -120,7 +120,7 @@ impl<'a> Topology<'a> {
         let key = if server.role() == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
         match server.setting(key) {
             // Nothing expands a placeholder in a file that the server reads directly.
-            Some(host) if has_placeholder(&host) && server.part.files().is_empty() => AdvertisedHost::Unknown,
+            Some(host) if has_placeholder(&host) && server.component.files().is_empty() => AdvertisedHost::Unknown,
             _ if server.role() == Role::Broker && !server.is_config_known => AdvertisedHost::Unknown,
             Some(host) => match self.cluster_name(&host, server.namespace()) {
                 Some(name) => AdvertisedHost::Cluster(host, name),

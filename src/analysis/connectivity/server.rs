@@ -10,8 +10,8 @@ use crate::rocketmq::ports;
 
 /// A process in one Pod of a StatefulSet, or in all the interchangeable Pods of another workload.
 pub(super) struct Server<'a> {
-    found: &'a Found,
-    pub(super) part: &'a Part,
+    inventory: &'a Found,
+    pub(super) component: &'a Part,
     pub(super) workload: &'a Workload,
     pub(super) ordinal: u32,
     /// The Services that select the Pod; those that select only this Pod come first.
@@ -23,17 +23,17 @@ pub(super) struct Server<'a> {
 }
 
 impl<'a> Server<'a> {
-    pub(super) fn new(found: &'a Found, part: &'a Part, workload: &'a Workload, ordinal: u32) -> Self {
-        let listens = found.listens(part, ordinal);
+    pub(super) fn new(inventory: &'a Found, component: &'a Part, workload: &'a Workload, ordinal: u32) -> Self {
+        let listens = inventory.listens(component, ordinal);
         let is_config_known = listens.is_some();
         let mut server =
-            Self { found, part, workload, ordinal, services: Vec::new(), ports: Vec::new(), is_config_known };
+            Self { inventory, component, workload, ordinal, services: Vec::new(), ports: Vec::new(), is_config_known };
         server.ports = listens.unwrap_or_else(|| server.inferred_ports());
         server
     }
 
     pub(super) fn role(&self) -> Role {
-        self.part.role
+        self.component.role
     }
 
     pub(super) fn namespace(&self) -> Option<&'a str> {
@@ -58,26 +58,26 @@ impl<'a> Server<'a> {
         &self.ports
     }
 
-    pub(super) fn port(&self, wanted: Listener) -> Option<u16> {
-        self.ports.iter().find(|(listener, _)| *listener == wanted).map(|(_, port)| *port)
+    pub(super) fn port(&self, requested: Listener) -> Option<u16> {
+        self.ports.iter().find(|(listener, _)| *listener == requested).map(|(_, port)| *port)
     }
 
     /// Returns the container port that a Service port targets.
     pub(super) fn target_port(&self, port: &ServicePort) -> Option<u16> {
-        self.part.container.as_ref()?.port_behind(port)
+        self.component.container.as_ref()?.port_behind(port)
     }
 
     pub(super) fn environment(&self) -> Option<&'a Environment> {
-        self.part.container.as_ref().map(|container| &container.environment)
+        self.component.container.as_ref().map(|container| &container.environment)
     }
 
     /// Returns a config key, from the config file or from the template that a start script completes.
     pub(super) fn setting(&self, key: &str) -> Option<String> {
         let from_template = || {
-            let value = self.found.setting(*self.part.templates().first()?, key)?;
+            let value = self.inventory.setting(*self.component.templates().first()?, key)?;
             Some(value).filter(|value| !has_placeholder(value))
         };
-        let value = self.found.pod_setting(self.part, self.ordinal, key).or_else(from_template)?;
+        let value = self.inventory.pod_setting(self.component, self.ordinal, key).or_else(from_template)?;
         Some(value.trim().to_owned()).filter(|value| !value.is_empty())
     }
 
@@ -87,7 +87,7 @@ impl<'a> Server<'a> {
 
     /// Returns true if a key that [`Self::setting`] does not find is known to have its default.
     pub(super) fn has_readable_config(&self) -> bool {
-        !matches!(self.part.config, Config::Unknown(_))
+        !matches!(self.component.config, Config::Unknown(_))
     }
 
     /// Returns true for a broker whose group elects its master.
@@ -97,7 +97,7 @@ impl<'a> Server<'a> {
 
     /// Returns true for a broker that is configured as a slave.
     pub(super) fn is_slave(&self) -> bool {
-        self.found.is_replica(self.part, self.ordinal)
+        self.inventory.is_replica(self.component, self.ordinal)
     }
 
     /// Returns true if the Pod can run on one node only.
@@ -106,13 +106,13 @@ impl<'a> Server<'a> {
     }
 
     pub(super) fn node(&self) -> Option<&'a str> {
-        self.found.node_of(self.workload, self.ordinal)
+        self.inventory.node_of(self.workload, self.ordinal)
     }
 
     /// Returns the name server list. An option overrides the config file, which overrides the environment.
     pub(super) fn name_server_list(&self) -> Option<String> {
         let environment = self.environment()?;
-        let option = || self.part.program()?.option(&["-n", "--namesrvAddr"]).map(str::to_owned);
+        let option = || self.component.program()?.option(&["-n", "--namesrvAddr"]).map(str::to_owned);
         let variable = || {
             let names = ["NAMESRV_ADDR", "ROCKETMQ_CONFIG_NAMESRVADDR"];
             names.into_iter().find_map(|name| Some(environment.get(name)?.text().to_owned()))
@@ -120,7 +120,11 @@ impl<'a> Server<'a> {
         let property = || self.property("namesrv.addr=").or_else(|| self.property("config.namesrvAddr="));
         let list = option().or_else(|| self.setting("namesrvAddr")).or_else(variable).or_else(property)?;
         let referenced = list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
-        Some(referenced.and_then(|name| environment.get(name)).map_or(list.clone(), |found| found.text().to_owned()))
+        Some(
+            referenced
+                .and_then(|name| environment.get(name))
+                .map_or(list.clone(), |variable| variable.text().to_owned()),
+        )
     }
 
     /// Returns the last value of a JVM system property; `prefix` ends with `=`.
@@ -131,15 +135,16 @@ impl<'a> Server<'a> {
         let variables = |list: Vec<&'a crate::analysis::discovery::Variable>| {
             list.into_iter().map(crate::analysis::discovery::Variable::text)
         };
-        let words = environment.words.iter().map(|word| word.as_str());
-        let mut texts = variables(first).chain(words).chain(variables(last));
+        let args = environment.words.iter().map(|arg| arg.as_str());
+        let mut texts = variables(first).chain(args).chain(variables(last));
         let rest = texts.by_ref().rev().find_map(|text| Some(text.rsplit_once(prefix)?.1))?;
         rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
 
     /// Returns the ports that [`Found::listens`] does not cover.
     fn inferred_ports(&self) -> Listens {
-        let declared = || self.part.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);
+        let declared =
+            || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);
         let port = |listener: Listener, key: &str, default: u16| {
             let is_default = || self.has_readable_config() || declared().any(|port| port == default);
             let configured = self.setting(key).and_then(|value| value.parse().ok());
@@ -148,8 +153,8 @@ impl<'a> Server<'a> {
         let controller = || {
             let peers = self.setting("controllerDLegerPeers")?;
             let id = self.setting("controllerDLegerSelfId");
-            let own = peers.split(';').find(|peer| id.is_none() || peer.split('-').next() == id.as_deref())?;
-            Some((Listener::Controller, own.trim().rsplit_once(':')?.1.parse().ok()?))
+            let own_peer = peers.split(';').find(|peer| id.is_none() || peer.split('-').next() == id.as_deref())?;
+            Some((Listener::Controller, own_peer.trim().rsplit_once(':')?.1.parse().ok()?))
         };
         let ports = match self.role() {
             Role::NameServer => vec![

@@ -17,13 +17,13 @@ fn blocked(text: &str) -> Vec<String> {
         finder.look(trees.len(), &document, &tree);
         trees.push(tree);
     }
-    let found = finder.finish(&mut |number| trees.get(number).cloned());
-    assert_eq!(verdicts(&found, &trees).map(|all| all.len()), Some(4));
-    let line = |one: BlockedConnection| {
-        let mark = if one.is_certain { "" } else { "?" };
-        format!("{}>{}:{}{mark}", one.from_role.label(), one.to_role.label(), one.port)
+    let inventory = finder.finish(&mut |number| trees.get(number).cloned());
+    assert_eq!(verdicts(&inventory, &trees).map(|all| all.len()), Some(4));
+    let line = |connection: BlockedConnection| {
+        let mark = if connection.is_certain { "" } else { "?" };
+        format!("{}>{}:{}{mark}", connection.from_role.label(), connection.to_role.label(), connection.port)
     };
-    blocked_connections(&found, &trees).into_iter().map(line).collect()
+    blocked_connections(&inventory, &trees).into_iter().map(line).collect()
 }
 
 fn with_policy(cluster: &str, spec: &str) -> String {
@@ -35,7 +35,7 @@ fn with_policy(cluster: &str, spec: &str) -> String {
 #[test]
 fn a_master_and_its_slave_need_the_name_server_and_replication() {
     let dns = "{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}";
-    for (spec, want) in [
+    for (spec, expected) in [
         ("{}", "broker>namesrv:9876 broker>broker:10912 broker>broker:10909"),
         ("{ingress: [{from: [{podSelector: {matchLabels: {app: broker}}}]}]}", ""),
         ("{ingress: [{ports: [{port: main}, {port: 10909}]}]}", "broker>broker:10912"),
@@ -46,7 +46,7 @@ fn a_master_and_its_slave_need_the_name_server_and_replication() {
         ("{policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}", "broker>namesrv:53"),
         (&format!("{{policyTypes: [Egress], egress: [{{to: [{{podSelector: {{}}}}]}}, {dns}]}}"), ""),
     ] {
-        assert_eq!(blocked(&with_policy(CLUSTER, spec)).join(" "), want, "{spec}");
+        assert_eq!(blocked(&with_policy(CLUSTER, spec)).join(" "), expected, "{spec}");
     }
 }
 
@@ -74,7 +74,7 @@ fn rendered_policies_deny_nothing_and_deny_all_denies_every_link() {
     let rendered = include_str!("../../../tests/data/golden/accounts.yaml");
     assert_eq!(blocked(rendered), [""; 0]);
     let closed = with_policy(&rendered.replace("kind: NetworkPolicy", "kind: Removed"), "{}");
-    let want = "controller>controller:9878 broker>namesrv:9876 broker>controller:9878 broker>broker:10912 \
+    let expected = "controller>controller:9878 broker>namesrv:9876 broker>controller:9878 broker>broker:10912 \
                 broker>broker:10909 proxy>namesrv:9876 proxy>broker:10911 console>namesrv:9876 console>broker:10911";
-    assert_eq!(blocked(&closed).join(" "), want);
+    assert_eq!(blocked(&closed).join(" "), expected);
 }

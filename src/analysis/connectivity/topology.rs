@@ -8,13 +8,13 @@ use crate::cluster::Role;
 use crate::yaml::Node;
 
 /// How many Services, peers or list entries are considered for one Pod. The limit keeps the analysis linear.
-pub(super) const FAN_OUT: usize = 32;
+pub(super) const MAX_FAN_OUT: usize = 32;
 
 /// Beyond this many servers, only the first Pod of each further workload is considered.
 const MAX_SERVERS: usize = 20_000;
 
 pub(super) struct Topology<'a> {
-    pub(super) found: &'a Found,
+    pub(super) inventory: &'a Found,
     pub(super) trees: &'a [Node],
     pub(super) servers: Vec<Server<'a>>,
     pub(super) has_name_servers: bool,
@@ -47,33 +47,34 @@ pub(super) enum Resolution {
 }
 
 impl<'a> Topology<'a> {
-    pub(super) fn new(found: &'a Found, trees: &'a [Node]) -> Self {
+    pub(super) fn new(inventory: &'a Found, trees: &'a [Node]) -> Self {
         let (backends, pods, services) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        let has_name_servers = found.parts.iter().any(|part| part.role == Role::NameServer);
-        let mut topology = Self { found, trees, servers: Vec::new(), has_name_servers, backends, pods, services };
-        for service in &found.services {
+        let has_name_servers = inventory.parts.iter().any(|component| component.role == Role::NameServer);
+        let mut topology = Self { inventory, trees, servers: Vec::new(), has_name_servers, backends, pods, services };
+        for service in &inventory.services {
             let identity = &service.identity;
             topology.services.entry(&identity.name).or_default().insert(identity.namespace.as_deref(), service);
         }
-        for workload in &found.workloads {
+        for workload in &inventory.workloads {
             topology.add(workload);
         }
         topology
     }
 
     fn add(&mut self, workload: &'a Workload) {
-        let found = self.found;
+        let inventory = self.inventory;
         let has_ordinals = workload.is_stateful() && self.servers.len() < MAX_SERVERS;
         let count = if has_ordinals { workload.pods() } else { workload.pods().min(1) };
         let (mut own, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
-        let limit = FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
-        for service in found.services_of(workload).take(limit).filter(|service| self.is_effective(service)) {
+        let limit = MAX_FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
+        for service in inventory.services_of(workload).take(limit).filter(|service| self.is_effective(service)) {
             let list = service.ordinal(workload).map_or(&mut shared, |ordinal| own.entry(ordinal).or_default());
-            list.extend((list.len() < FAN_OUT).then_some(service));
+            list.extend((list.len() < MAX_FAN_OUT).then_some(service));
         }
-        for (part, ordinal) in found.parts_of(workload).flat_map(|part| (0..count).map(move |ordinal| (part, ordinal)))
+        for (component, ordinal) in
+            inventory.parts_of(workload).flat_map(|component| (0..count).map(move |ordinal| (component, ordinal)))
         {
-            let (index, mut server) = (self.servers.len(), Server::new(found, part, workload, ordinal));
+            let (index, mut server) = (self.servers.len(), Server::new(inventory, component, workload, ordinal));
             server.services = own.get(&ordinal).into_iter().flatten().chain(&shared).copied().collect();
             for service in &server.services {
                 self.backends.entry(&service.place).or_default().push(index);
@@ -95,7 +96,7 @@ impl<'a> Topology<'a> {
         self.servers.iter().filter(move |server| server.role() == role)
     }
 
-    /// Returns the tree of the object at a place.
+    /// Returns the parsed object at a path in the input.
     pub(super) fn object(&self, place: &Place) -> Option<&'a Node> {
         self.trees.get(place.document)?.at(&place.path)
     }
@@ -122,17 +123,17 @@ impl<'a> Topology<'a> {
         exact.or_else(|| named.values().next().filter(|_| namespace.is_none())).copied()
     }
 
-    /// Returns the servers that a Service selects, up to [`FAN_OUT`].
+    /// Returns the servers that a Service selects, up to [`MAX_FAN_OUT`].
     pub(super) fn backends(&self, service: &Service) -> impl Iterator<Item = &Server<'a>> {
         let indexes = self.backends.get(&service.place).into_iter().flatten();
-        indexes.take(FAN_OUT).filter_map(|index| self.servers.get(*index))
+        indexes.take(MAX_FAN_OUT).filter_map(|index| self.servers.get(*index))
     }
 
     /// Returns the TCP ports of a Service.
     fn tcp_ports(&self, service: &'a Service) -> impl Iterator<Item = &'a ServicePort> + use<'a> {
         let nodes = self.spec(service, "ports").and_then(Node::as_sequence).unwrap_or_default();
         let protocol = move |port: &ServicePort| nodes.get(port.index)?.get("protocol")?.as_str();
-        service.ports.iter().take(8 * FAN_OUT).filter(move |port| protocol(port).is_none_or(|name| name == "TCP"))
+        service.ports.iter().take(8 * MAX_FAN_OUT).filter(move |port| protocol(port).is_none_or(|name| name == "TCP"))
     }
 
     /// Returns the ports of a Service that target a container port of a server.
@@ -188,12 +189,12 @@ impl<'a> Topology<'a> {
             let listens = server.ports().is_empty() || server.ports().iter().any(|(_, open)| *open == target);
             (listens || !server.has_readable_config()).then_some((*index, target))
         };
-        let servers: Vec<(usize, u16)> = indexes.into_iter().flatten().take(FAN_OUT).filter_map(arrival).collect();
+        let servers: Vec<(usize, u16)> = indexes.into_iter().flatten().take(MAX_FAN_OUT).filter_map(arrival).collect();
         if servers.is_empty() { Resolution::Nowhere } else { Resolution::Servers(servers) }
     }
 
     /// Returns false for input without any Service, which says nothing about a missing one.
     pub(super) fn has_services(&self) -> bool {
-        !self.found.services.is_empty()
+        !self.inventory.services.is_empty()
     }
 }

@@ -1,7 +1,7 @@
 //! Combines what values declare with what their rendered manifests contain.
 //!
-//! The manifests decide: patches and config overrides show only there. The values add what manifests cannot hold, such as
-//! the names and addresses of nodes.
+//! The manifests take precedence: patches and config overrides show only there. The values add what manifests cannot
+//! hold, such as the names and addresses of nodes.
 
 use std::collections::BTreeMap;
 
@@ -20,10 +20,10 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
     let mut endpoints = merge_endpoints(declared.endpoints, &unpatched.endpoints, &patched.endpoints);
     let mut services = merge_endpoints(declared.services, &unpatched.services, &patched.services);
     // A load balancer works even if the values do not list its address, unless a server must advertise that address.
-    if endpoints.iter().all(|one| one.role != Role::Broker || one.outside.is_some()) {
+    if endpoints.iter().all(|endpoint| endpoint.role != Role::Broker || endpoint.outside.is_some()) {
         add_load_balancers(endpoints.iter_mut(), &patched.endpoints);
     }
-    add_load_balancers(services.iter_mut().filter(|one| one.is_grpc()), &patched.services);
+    add_load_balancers(services.iter_mut().filter(|endpoint| endpoint.is_grpc()), &patched.services);
     Access {
         road: declared.road,
         release: declared.release,
@@ -57,14 +57,14 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
     if unpatched == patched {
         return declared;
     }
-    let (own, before) = (by_key(&declared), by_key(unpatched));
+    let (from_values, before) = (by_key(&declared), by_key(unpatched));
     let merged = patched.iter().map(|after| {
         let key = key(after);
-        let Some((own, before)) = own.get(&key).zip(before.get(&key)) else { return after.clone() };
-        let outside = match (&own.outside, &before.outside, &after.outside) {
-            (own, before, after) if before == after => own.clone(),
-            (Some(own), Some(before), Some(after)) if before.address == after.address => {
-                Some(Outside { at: own.at.clone(), address: own.address.clone(), ..after.clone() })
+        let Some((from_values, before)) = from_values.get(&key).zip(before.get(&key)) else { return after.clone() };
+        let outside = match (&from_values.outside, &before.outside, &after.outside) {
+            (from_values, before, after) if before == after => from_values.clone(),
+            (Some(from_values), Some(before), Some(after)) if before.address == after.address => {
+                Some(Outside { at: from_values.at.clone(), address: from_values.address.clone(), ..after.clone() })
             }
             _ => after.outside.clone(),
         };
@@ -78,6 +78,6 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
 fn add_load_balancers<'e>(endpoints: impl Iterator<Item = &'e mut Endpoint>, discovered: &[Endpoint]) {
     let discovered = by_key(discovered);
     for endpoint in endpoints.filter(|endpoint| endpoint.outside.is_none()) {
-        endpoint.outside = discovered.get(&key(endpoint)).and_then(|found| found.outside.clone());
+        endpoint.outside = discovered.get(&key(endpoint)).and_then(|endpoint| endpoint.outside.clone());
     }
 }

@@ -1,4 +1,4 @@
-//! The table for the agent of `rmq`: its ConfigMap, a new build of it, and the move from the scripts of earlier releases.
+//! Assesses changes to `rmq`'s agent: its ConfigMap, a new build, and the migration from earlier releases' scripts.
 
 use serde_json::Value;
 
@@ -73,7 +73,7 @@ fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict
             (change.is_addition() || is_unneeded)
                 .then_some(Verdict::Harmless("replicas keep getting the consumer offsets"))
         }
-        // The switch `election` of the coordinator sets it, and carries the effect.
+        // This option follows the coordinator's `election` feature, whose change reports the effect.
         ["args", option] if agent::jvm_option(option).is_some() => {
             let is_broker = |value: &Value| {
                 matches!(
@@ -83,7 +83,7 @@ fn option(pair: &Pair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict
             };
             let elects = |view: &View<'_>| {
                 let mut containers = view.value.pod_spec().items("containers").iter();
-                containers.any(|container| match agent::arguments(words(container)) {
+                containers.any(|container| match agent::arguments(command_line(container)) {
                     Some(mut arguments) => arguments.nth(1).is_some_and(|off| !off.contains("election")),
                     None => false,
                 })
@@ -121,14 +121,14 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
     }
 }
 
-pub(super) fn words(container: &Value) -> impl Iterator<Item = &str> {
+pub(super) fn command_line(container: &Value) -> impl Iterator<Item = &str> {
     container.items("command").iter().chain(container.items("args")).filter_map(Value::as_str)
 }
 
-/// Returns the check that the command of a probe or hook makes, by its name in `probe.sh`.
+/// Returns the check that a probe or hook command runs, by its name in `probe.sh`.
 fn check(command: &Value) -> Option<&str> {
-    let words: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
-    match words.as_slice() {
+    let args: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
+    match args.as_slice() {
         ["sh", "-c", "! cat /tmp/must-restart 2> /dev/null"] => Some("live"),
         ["bash", script, check]
             if ["/etc/rocketmq/broker.sh", "/etc/rocketmq/proxy.sh"].contains(script)

@@ -1,4 +1,4 @@
-//! What `lint`, `survives` and `addresses` say about one side, reduced to what a comparison needs.
+//! The results of `lint`, `survives` and `addresses` for one side, reduced to what a comparison needs.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ pub(super) struct Counts {
 pub(super) struct Access {
     pub(super) position: Position,
     pub(super) verdict: Verdict,
-    pub(super) is_unsure: bool,
+    pub(super) is_uncertain: bool,
 }
 
 /// Brokers that replicate the same messages.
@@ -58,7 +58,7 @@ pub(super) struct Group {
     /// The names of the Pods. Without elections, the first is the master.
     pub(super) pods: Vec<String>,
     pub(super) mode: Mode,
-    /// How many members must run for the group to accept messages.
+    /// How many brokers must run for the group to accept messages.
     pub(super) quorum: u32,
 }
 
@@ -83,46 +83,59 @@ fn pod_key(workload: &Workload, pod: &str) -> String {
 
 impl Analysis {
     /// `trees` holds one object per element.
-    pub(super) fn new(found: &Found, sources: &Sources, trees: Vec<Node>) -> Self {
+    pub(super) fn new(inventory: &Found, sources: &Sources, trees: Vec<Node>) -> Self {
         let mut findings = Collector::default();
-        lint::for_each_finding(found, sources, &trees, &mut |finding| findings.add(&finding));
-        let reaches = connectivity::verdicts(found, &trees).into_iter().flatten();
+        lint::for_each_finding(inventory, sources, &trees, &mut |finding| findings.add(&finding));
+        let reaches = connectivity::verdicts(inventory, &trees).into_iter().flatten();
         let mut analysis = Self {
             access: reaches
-                .map(|reach| Access { position: reach.position, verdict: reach.verdict, is_unsure: reach.is_unsure })
+                .map(|reach| Access { position: reach.position, verdict: reach.verdict, is_uncertain: reach.is_unsure })
                 .collect(),
-            blocked: connectivity::blocked_connections(found, &trees),
-            counts: Counts { objects: trees.len(), workloads: found.workloads.len(), services: found.services.len() },
+            blocked: connectivity::blocked_connections(inventory, &trees),
+            counts: Counts {
+                objects: trees.len(),
+                workloads: inventory.workloads.len(),
+                services: inventory.services.len(),
+            },
             ..Self::default()
         };
         // The trees are the largest allocation, so they are freed before the model is built.
         let starts: Vec<_> =
             trees.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
-        let model = Model::of_manifests(found, sources);
+        let model = Model::of_manifests(inventory, sources);
         checks::judge(&model).iter().for_each(|finding| findings.add(finding));
         analysis.findings = findings.finish(&starts);
         analysis.node_failure = survival::outcome(&model, &Loss::OneNode).ok();
-        let has_login =
-            |part: &Part| part.container.as_ref().is_none_or(|own| own.asks_for_login) || found.can_ask_for_login(part);
+        let has_login = |component: &Part| {
+            component.container.as_ref().is_none_or(|container| container.asks_for_login)
+                || inventory.can_ask_for_login(component)
+        };
         analysis.open_dashboards =
-            found.parts.iter().filter(|part| part.role == Role::Console && !has_login(part)).count();
-        let mut brokers =
-            found.parts.iter().filter(|part| part.role == Role::Broker).filter_map(|part| found.workload(part));
-        analysis.is_measured = survival::is_measured(&model) && brokers.all(|workload| found.has_coordinator(workload));
-        analysis.add_groups(found, &model);
+            inventory.parts.iter().filter(|component| component.role == Role::Console && !has_login(component)).count();
+        let mut brokers = inventory
+            .parts
+            .iter()
+            .filter(|component| component.role == Role::Broker)
+            .filter_map(|component| inventory.workload(component));
+        analysis.is_measured =
+            survival::is_measured(&model) && brokers.all(|workload| inventory.has_coordinator(workload));
+        analysis.add_groups(inventory, &model);
         analysis
     }
 
-    fn add_groups(&mut self, found: &Found, model: &Model) {
-        let workloads =
-            found.parts.iter().filter(|part| part.role == Role::Broker).filter_map(|part| found.workload(part));
+    fn add_groups(&mut self, inventory: &Found, model: &Model) {
+        let workloads = inventory
+            .parts
+            .iter()
+            .filter(|component| component.role == Role::Broker)
+            .filter_map(|component| inventory.workload(component));
         for (workload, brokers) in workloads.zip(&model.brokers) {
-            let (Ok(mode), Ok(acknowledged)) = (&brokers.mode, &brokers.acknowledged) else { continue };
-            for team in &brokers.teams {
-                self.membership.extend(team.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
-                self.by_pod.extend(team.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
+            let (Ok(mode), Ok(quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
+            for pod_group in &brokers.teams {
+                self.membership.extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
+                self.by_pod.extend(pod_group.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
                 let namespace = workload.identity.namespace.clone();
-                self.groups.push(Group { namespace, pods: team.pods.clone(), mode: *mode, quorum: acknowledged.needs });
+                self.groups.push(Group { namespace, pods: pod_group.pods.clone(), mode: *mode, quorum: quorum.needs });
             }
         }
     }

@@ -68,7 +68,7 @@ impl<'a> Comparison<'a> {
 
     /// Returns true if some broker that can be a master has the write permission afterwards.
     pub(super) fn has_writable_group(&self) -> bool {
-        let is_writable = |(workload, part): (&Workload, &Part)| {
+        let is_writable = |(workload, component): (&Workload, &Part)| {
             let pod = workload.pod_name(0);
             let can_be_master = self
                 .new
@@ -77,7 +77,7 @@ impl<'a> Comparison<'a> {
                 .is_some_and(|(_, group)| group.has_failover() || group.depends_on(&pod));
             let permission =
                 |config: Entries| config.number("brokerPermission").is_none_or(|bits| u64::from(bits) & WRITE != 0);
-            can_be_master && entries(&self.new.found, self.new.sources, part).is_ok_and(permission)
+            can_be_master && entries(&self.new.inventory, self.new.sources, component).is_ok_and(permission)
         };
         *self.has_writable_group.get_or_init(|| self.new.servers(Role::Broker).any(is_writable))
     }
@@ -94,9 +94,9 @@ impl<'a> Comparison<'a> {
 /// Returns whether any broker authenticates clients; `None` if a config file that could enable it is unknown.
 fn requires_acl(side: &Side<'_>) -> Option<bool> {
     let mut required = Some(false);
-    for (_, part) in side.servers(Role::Broker) {
-        let reads_acl_file = part.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
-        match entries(&side.found, side.sources, part) {
+    for (_, component) in side.servers(Role::Broker) {
+        let reads_acl_file = component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
+        match entries(&side.inventory, side.sources, component) {
             Ok(config) if config.is_on("authenticationEnabled") || (reads_acl_file && config.is_on("aclEnable")) => {
                 return Some(true);
             }
@@ -120,25 +120,25 @@ impl<'a> View<'a> {
         self.side.workload(self.object)
     }
 
-    pub(super) fn parts(&self) -> impl Iterator<Item = &'a Part> + use<'a> {
-        self.side.found.parts_at(&self.object.place)
+    pub(super) fn components(&self) -> impl Iterator<Item = &'a Part> + use<'a> {
+        self.side.inventory.parts_at(&self.object.place)
     }
 
-    pub(super) fn part(&self, role: Role) -> Option<&'a Part> {
-        self.parts().find(|part| part.role == role)
+    pub(super) fn component(&self, role: Role) -> Option<&'a Part> {
+        self.components().find(|component| component.role == role)
     }
 
     /// Returns the component label, if `rmq` rendered the object.
-    pub(super) fn component(&self) -> Option<&str> {
-        self.side.component(&self.value)
+    pub(super) fn component_label(&self) -> Option<&str> {
+        self.side.component_label(&self.value)
     }
 
     /// Returns true for the dashboard, the exporter, the toolbox and their objects: no message passes through them.
     pub(super) fn is_auxiliary(&self) -> bool {
-        let is_auxiliary = |part: &Part| matches!(part.role, Role::Console | Role::Exporter | Role::Toolbox);
+        let is_auxiliary = |component: &Part| matches!(component.role, Role::Console | Role::Exporter | Role::Toolbox);
         match self.workload() {
-            Some(_) => self.parts().all(is_auxiliary),
-            None => matches!(self.component(), Some("console" | "metrics" | "toolbox" | "smoke-test")),
+            Some(_) => self.components().all(is_auxiliary),
+            None => matches!(self.component_label(), Some("console" | "metrics" | "toolbox" | "smoke-test")),
         }
     }
 }
@@ -163,16 +163,16 @@ impl<'a> Pair<'a> {
         Some([self.old.workload()?, self.new.workload()?])
     }
 
-    pub(super) fn parts(&self, role: Role) -> Option<[&'a Part; 2]> {
-        Some([self.old.part(role)?, self.new.part(role)?])
+    pub(super) fn components(&self, role: Role) -> Option<[&'a Part; 2]> {
+        Some([self.old.component(role)?, self.new.component(role)?])
     }
 
     pub(super) fn is_rendered(&self) -> bool {
-        self.old.component().is_some() && self.new.component().is_some()
+        self.old.component_label().is_some() && self.new.component_label().is_some()
     }
 
     /// Returns the RocketMQ versions of the first server in the Pods.
     pub(super) fn versions(&self) -> [Option<Version>; 2] {
-        [&self.old, &self.new].map(|view| view.parts().next()?.image()?.version())
+        [&self.old, &self.new].map(|view| view.components().next()?.image()?.version())
     }
 }

@@ -28,7 +28,7 @@ pub(super) fn default(kind: &str, path: &[&str], parent: &Value) -> Option<Strin
         [.., "spec", "serviceAccount"] => scalar(parent.at("serviceAccountName")),
         [.., "spec", "serviceAccountName"] => scalar(parent.at("serviceAccount")),
         [.., "imagePullPolicy"] => Some(pull_policy(parent.text("image")?).to_owned()),
-        _ => of_object(kind, path).or_else(|| of_pod(path)).map(str::to_owned),
+        _ => object_default(kind, path).or_else(|| pod_default(path)).map(str::to_owned),
     }
 }
 
@@ -37,7 +37,7 @@ fn pull_policy(image: &str) -> &'static str {
     if name.ends_with(":latest") || !name.contains([':', '@']) { "Always" } else { "IfNotPresent" }
 }
 
-fn of_object(kind: &str, path: &[&str]) -> Option<&'static str> {
+fn object_default(kind: &str, path: &[&str]) -> Option<&'static str> {
     let path = path.strip_prefix(&["spec"]).unwrap_or(path);
     Some(match (kind, path) {
         ("StatefulSet" | "Deployment", ["replicas"])
@@ -74,7 +74,7 @@ fn of_object(kind: &str, path: &[&str]) -> Option<&'static str> {
     })
 }
 
-fn of_pod(path: &[&str]) -> Option<&'static str> {
+fn pod_default(path: &[&str]) -> Option<&'static str> {
     Some(match path {
         [.., "ports", _, "protocol"] => "TCP",
         [.., "spec", "dnsPolicy"] => "ClusterFirst",

@@ -9,6 +9,7 @@ use super::json::{ABSENT, Lookup, scalar};
 use crate::analysis::discovery::agent;
 use crate::diagnostic::redact::{self, Text, hide};
 use crate::k8s::Quantity;
+use crate::k8s::view::POD_SPEC;
 
 /// Fields whose presence matters even if they are empty.
 const SIGNIFICANT_IF_EMPTY: [&str; 5] =
@@ -96,7 +97,7 @@ impl Change<'_> {
     /// Returns the change as one line, without secrets.
     pub(super) fn text(&self) -> String {
         let path = self.path();
-        let prefixes: [&[&str]; 3] = [&["spec", "template", "spec"], &["spec", "template"], &["spec"]];
+        let prefixes: [&[&str]; 3] = [&POD_SPEC, &["spec", "template"], &["spec"]];
         let is_prefix = |prefix: &&&[&str]| path.len() > prefix.len() && path.starts_with(prefix);
         let mut name = String::new();
         for step in self.steps.iter().skip(prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len())) {
@@ -190,13 +191,13 @@ impl<'a> Differ<'a, '_> {
         let default = parent.filter(|_| self.is_built_in).and_then(|parent| default(self.kind, &path, parent));
         let is_quantity =
             matches!(path.as_slice(), [.., "requests" | "limits" | "capacity" | "hard", _] | [.., "sizeLimit"]);
-        let [one, other] = [old, new].map(|value| {
+        let [before, after] = [old, new].map(|value| {
             let text =
                 if is_unset(value) { default.clone() } else { scalar(value).or_else(|| Some(value.to_string())) };
             let amount = text.as_deref().filter(|_| is_quantity).and_then(Quantity::parse);
             amount.map(|amount| amount.milli().to_string()).or(text)
         });
-        if one != other {
+        if before != after {
             self.push([old, new], default, false);
         }
     }

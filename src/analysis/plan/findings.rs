@@ -21,7 +21,7 @@ pub(super) struct Finding {
 }
 
 impl Finding {
-    /// A warning is a risk for later. An error stops the cluster from working, unless its rule is known to mean something else.
+    /// A warning is a future risk. An error counts as an outage, unless its rule has a more specific severity.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
             _ if !self.is_error => Severity::Behind,
@@ -59,7 +59,7 @@ impl Finding {
 /// Reduces each diagnostic as it is reported.
 #[derive(Default)]
 pub(super) struct Collector {
-    /// An info has no finding, but it can be the cause of one.
+    /// An info diagnostic has no `Finding`, but it can be the root cause of one.
     reported: Vec<(Code, Option<Location>, Option<Finding>)>,
     messages: BTreeSet<Arc<Sentence>>,
 }
@@ -67,8 +67,8 @@ pub(super) struct Collector {
 impl Collector {
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
-        let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|said| {
-            let shared = self.messages.get(said).map_or_else(|| Arc::new(said.clone()), Arc::clone);
+        let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|message| {
+            let shared = self.messages.get(message).map_or_else(|| Arc::new(message.clone()), Arc::clone);
             self.messages.insert(Arc::clone(&shared));
             shared
         });

@@ -46,10 +46,10 @@ impl Ledger {
 
     /// Records the verdict on one change of an object. `change` is empty for the object as a whole.
     pub(super) fn record(&mut self, object: &str, change: String, verdict: Verdict) {
-        let remark = |change, reason| Remark { object: object.to_owned(), change, reason };
+        let note = |change, reason| Remark { object: object.to_owned(), change, reason };
         match verdict {
-            Verdict::Harmless(reason) => self.result.harmless.push(remark(change, Some(reason.into()))),
-            Verdict::NotAssessed(reason) => self.result.not_assessed.push(remark(change, reason)),
+            Verdict::Harmless(reason) => self.result.harmless.push(note(change, Some(reason.into()))),
+            Verdict::NotAssessed(reason) => self.result.not_assessed.push(note(change, reason)),
             Verdict::Harmful(mut effect) => {
                 effect.changes.push(change);
                 self.add(Rank::Direct, object, *effect);
@@ -86,16 +86,16 @@ impl Ledger {
         }
         let named: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
         self.result.plan.changed = self.changed.iter().filter(|object| !named.contains(object)).count();
-        self.result.plan.unknown = self.result.not_assessed.iter().map(Remark::sentence).collect();
+        self.result.plan.unknown = self.result.not_assessed.iter().map(Remark::message).collect();
         self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();
         self.result
     }
 }
 
 impl Remark {
-    fn sentence(&self) -> Sentence {
-        let parts = [self.object.as_str(), self.change.as_str()].into_iter().filter(|part| !part.is_empty());
-        let subject = parts.collect::<Vec<_>>().join(": ");
+    fn message(&self) -> Sentence {
+        let segments = [self.object.as_str(), self.change.as_str()].into_iter().filter(|segment| !segment.is_empty());
+        let subject = segments.collect::<Vec<_>>().join(": ");
         match &self.reason {
             Some(reason) if subject.is_empty() => reason.clone(),
             Some(reason) => say!("{}: {}", subject, reason),

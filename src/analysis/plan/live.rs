@@ -45,7 +45,7 @@ pub(super) struct Status {
     pub(super) cordoned: BTreeSet<String>,
     /// How many nodes accept new Pods.
     pub(super) schedulable: u32,
-    /// The most CPU and memory that any node can allocate, in thousandths.
+    /// The highest allocatable CPU and memory of any node, in thousandths.
     pub(super) allocatable: BTreeMap<String, u64>,
     /// The Service that holds each node port.
     pub(super) node_ports: BTreeMap<u32, Identity>,
@@ -59,8 +59,8 @@ impl Status {
                 self.schedulable += 1;
                 for (resource, amount) in object.at("status.allocatable").as_object().into_iter().flatten() {
                     let amount = scalar(amount).as_deref().and_then(Quantity::parse).map_or(0, |amount| amount.milli());
-                    let most = self.allocatable.entry(resource.clone()).or_default();
-                    *most = amount.max(*most);
+                    let max = self.allocatable.entry(resource.clone()).or_default();
+                    *max = amount.max(*max);
                 }
             }
             "Pod" => {

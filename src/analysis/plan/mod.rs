@@ -123,9 +123,9 @@ pub struct Assessment {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Remark {
-    /// The kind and name of the object; empty if the remark is about the whole cluster.
+    /// The kind and name of the object; empty if the note is about the whole cluster.
     pub object: String,
-    /// The changed field; empty if the remark is about the whole object.
+    /// The changed field; empty if the note is about the whole object.
     pub change: String,
     /// Why the change is harmless, or what its effect depends on.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -134,9 +134,9 @@ pub struct Remark {
 
 impl From<Plan> for Assessment {
     fn from(plan: Plan) -> Self {
-        let remark =
+        let note =
             |reason: &Sentence| Remark { object: String::new(), change: String::new(), reason: Some(reason.clone()) };
-        Self { not_assessed: plan.unknown.iter().map(remark).collect(), plan, ..Self::default() }
+        Self { not_assessed: plan.unknown.iter().map(note).collect(), plan, ..Self::default() }
     }
 }
 

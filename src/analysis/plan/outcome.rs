@@ -123,7 +123,7 @@ fn access(sides: &Comparison<'_>, ledger: &mut Ledger) {
         let message = match (old.verdict, new.verdict) {
             (_, Fails) => say!("{} can no longer connect", clients),
             (Works, WorksWithNames) => say!("{} cannot connect until the broker names resolve for them", clients),
-            _ if new.is_unsure && !old.is_unsure => {
+            _ if new.is_uncertain && !old.is_uncertain => {
                 ledger.record("", String::new(), unknown(say!("{} may no longer connect; {}", clients, help)));
                 continue;
             }
@@ -175,8 +175,9 @@ fn node_failure(sides: &Comparison<'_>, ledger: &mut Ledger) {
     };
     // A component that is new has no clients yet.
     let had_proxies = sides.old.servers(Role::Proxy).next().is_some();
-    let is_newly_cut_off =
-        |why| !old.cut_off.contains(why) && (had_proxies || !matches!(why, CutOff::NoProxy | CutOff::AtProxies));
+    let is_newly_cut_off = |reason| {
+        !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))
+    };
     let message = match new.messages {
         Messages::Lost if old.messages < new.messages => {
             say!("Fault tolerance is lost: afterwards, the failure of one node can lose acknowledged messages")

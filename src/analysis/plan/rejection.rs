@@ -70,34 +70,34 @@ pub(super) fn is_rejected(pair: &Pair<'_>, change: &Change<'_>) -> bool {
 
 /// Explains a rejection. It never suggests deleting an object: that can delete messages or strand Pods.
 pub(super) fn explain(pair: &Pair<'_>, rejected: &[Change<'_>]) -> Effect {
-    let refused =
+    let rejection =
         |message| Effect::new(Severity::Refused, message).with_changes(rejected.iter().map(Change::text).collect());
     let is_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
     let touches = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
     match pair.new.kind() {
         "StatefulSet" | "PersistentVolumeClaim" if rejected.iter().all(|change| is_size(change) && !change.is_raised()) => {
-            refused(say!("Kubernetes will reject this: a PVC cannot shrink")).help(say!("Keep the current size"))
+            rejection(say!("Kubernetes will reject this: a PVC cannot shrink")).help(say!("Keep the current size"))
         }
         "StatefulSet" if rejected.iter().all(is_size) => {
-            refused(say!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).guide("grow-volume.md")
+            rejection(say!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).guide("grow-volume.md")
         }
         "StatefulSet" | "Deployment" | "DaemonSet" if touches("selector") => {
-            refused(say!("Kubernetes will reject this: the selector of a workload is immutable")).help(say!(
+            rejection(say!("Kubernetes will reject this: the selector of a workload is immutable")).help(say!(
                 "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old labels, so it never updates or replaces them"
             ))
         }
         "StatefulSet" if touches("volumeClaimTemplates") => {
-            refused(say!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
+            rejection(say!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
                 .help(say!("Existing PVCs keep their storage, and no message moves. To change the storage, migrate to a new cluster"))
                 .guide("move.md")
         }
-        "PersistentVolumeClaim" => refused(say!("Kubernetes will reject this: the spec of a PVC is immutable"))
+        "PersistentVolumeClaim" => rejection(say!("Kubernetes will reject this: the spec of a PVC is immutable"))
             .help(say!("Keep the PVC: deleting it deletes its data")),
-        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => refused(say!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
+        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => rejection(say!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
             .help(say!("No message moves with a volume. Replace at most one node at a time, and only while its groups have other in-sync replicas"))
             .guide("replace-node.md"),
-        "PersistentVolume" => refused(say!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(say!("Keep the current path: the data is stored there")),
-        _ => refused(say!("Kubernetes will reject this: these fields are immutable")),
+        "PersistentVolume" => rejection(say!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(say!("Keep the current path: the data is stored there")),
+        _ => rejection(say!("Kubernetes will reject this: these fields are immutable")),
     }
 }
 
@@ -125,10 +125,10 @@ impl NodePorts {
                 .filter(|port| *port > 0)
                 .collect()
         };
-        let own = old.map_or(&new.object.identity, |old| &old.object.identity);
-        let wanted = ports(new);
+        let identity = old.map_or(&new.object.identity, |old| &old.object.identity);
+        let requested = ports(new);
         if let Some((port, holder)) =
-            wanted.iter().find_map(|port| Some((port, self.0.get(port).filter(|holder| *holder != own)?)))
+            requested.iter().find_map(|port| Some((port, self.0.get(port).filter(|holder| *holder != identity)?)))
         {
             let effect = Effect::new(
                 Severity::Refused,
@@ -137,11 +137,12 @@ impl NodePorts {
             return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", holder.name)]));
         }
         // A Service keeps its node ports if the manifest omits them, unless its type has none.
-        let keeps_ports = wanted.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
+        let keeps_ports =
+            requested.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
         for port in old.map(ports).into_iter().flatten().filter(|_| !keeps_ports) {
             self.0.remove(&port);
         }
-        self.0.extend(wanted.into_iter().map(|port| (port, own.clone())));
+        self.0.extend(requested.into_iter().map(|port| (port, identity.clone())));
         None
     }
 }

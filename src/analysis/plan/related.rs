@@ -66,7 +66,7 @@ impl References {
             all.names.insert(object.identity.name.clone());
             all.add_hosts(&object.json);
             all.has_operator |= workload.operated.is_some();
-            for service in side.found.services_of(workload) {
+            for service in side.inventory.services_of(workload) {
                 all.names.insert(service.identity.name.clone());
                 if let Some((key, value)) =
                     service.selector.last_key_value().filter(|_| routed.insert(service.place.document))
@@ -75,12 +75,12 @@ impl References {
                 }
             }
         }
-        for (index, workload) in side.found.workloads.iter().enumerate() {
+        for (index, workload) in side.inventory.workloads.iter().enumerate() {
             for (key, value) in &workload.labels {
                 all.labelled.entry(format!("{key}={value}")).or_default().push(index);
             }
         }
-        for file in side.found.config_maps.iter().flat_map(|map| &map.entries) {
+        for file in side.inventory.config_maps.iter().flat_map(|map| &map.entries) {
             all.add_hosts(&file.text.value);
             for line in file.text.value.lines().filter(|line| line.trim_start().starts_with("brokerIP")) {
                 all.add_hosts(&format!("{}:0", line.trim_end()));
@@ -91,8 +91,8 @@ impl References {
 
     /// Adds the DNS labels of every `HOST:PORT` in a text.
     fn add_hosts(&mut self, text: &str) {
-        let words = text.split(|ch: char| !ch.is_ascii_alphanumeric() && !matches!(ch, '-' | '.' | ':'));
-        let hosts = words.filter_map(|word| word.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()));
+        let tokens = text.split(|ch: char| !ch.is_ascii_alphanumeric() && !matches!(ch, '-' | '.' | ':'));
+        let hosts = tokens.filter_map(|token| token.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()));
         for name in hosts.flat_map(|(host, _)| host.split('.')) {
             if !self.hosts.contains(name) {
                 self.hosts.insert(name.to_owned());
@@ -138,7 +138,7 @@ pub(super) fn needed(workload: &Value) -> Vec<(&'static str, &str)> {
 /// Returns true if an object belongs to the cluster, is needed by its Pods, or selects them.
 pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let (kind, name) = (object.identity.kind.as_str(), object.identity.name.as_str());
-    if side.workload(object).is_some() || side.component(value).is_some() {
+    if side.workload(object).is_some() || side.component_label(value).is_some() {
         return true;
     }
     let references = side.references();
@@ -159,7 +159,9 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
             selects(side, object, &json::selector(value.at("spec.podSelector")))
                 || mentions(side, object, value.at("spec.egress"))
         }
-        _ if value.pod_spec().at("containers").is_array() || kind == "CronJob" => runs_beside(side, object, value),
+        _ if value.pod_spec().at("containers").is_array() || kind == "CronJob" => {
+            is_related_workload(side, object, value)
+        }
         _ => AMBIENT_KINDS.contains(&kind) || kind.contains("Policy") || mentions(side, object, value),
     }
 }
@@ -176,10 +178,10 @@ pub(super) fn selected<'a>(
         .iter()
         .map(|(key, value)| labelled.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
     let fewest = candidates.min_by_key(|indexes| indexes.len());
-    let indexed = fewest.into_iter().flatten().filter_map(|index| side.found.workloads.get(*index));
-    indexed.chain(side.found.workloads.iter().take_while(move |_| fewest.is_none())).filter(|workload| {
-        let (one, other) = (&object.identity.namespace, &workload.identity.namespace);
-        (one == other || one.is_none() || other.is_none()) && selector.matches(&workload.labels)
+    let indexed = fewest.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
+    indexed.chain(side.inventory.workloads.iter().take_while(move |_| fewest.is_none())).filter(|workload| {
+        let (left, right) = (&object.identity.namespace, &workload.identity.namespace);
+        (left == right || left.is_none() || right.is_none()) && selector.matches(&workload.labels)
     })
 }
 
@@ -188,7 +190,7 @@ fn selects(side: &Side<'_>, object: &Object, selector: &Selector) -> bool {
 }
 
 /// Returns true for other Pods that run a RocketMQ image, share a PVC with a server or receive a server's traffic.
-fn runs_beside(side: &Side<'_>, object: &Object, value: &Value) -> bool {
+fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let references = side.references();
     let mut has_image = false;
     walk(value, &mut |key, field| {
@@ -205,7 +207,7 @@ fn runs_beside(side: &Side<'_>, object: &Object, value: &Value) -> bool {
         || object.json.contains("mqadmin")
         || needed(value).iter().any(|(kind, name)| *kind == "PersistentVolumeClaim" && references.is_mounted(name))
         || services
-            .filter_map(|index| side.found.service_at(&side.objects.get(*index)?.place))
+            .filter_map(|index| side.inventory.service_at(&side.objects.get(*index)?.place))
             .any(|service| includes(&labels, &service.selector))
 }
 

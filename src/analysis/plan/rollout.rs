@@ -1,6 +1,6 @@
 //! Predicts what clients experience while the Pods of servers are replaced.
 //!
-//! All workloads roll at the same time, each under its own strategy, among the members that exist afterwards.
+//! All workloads roll at the same time, each under its own strategy, among the Pods that exist afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +32,7 @@ impl Strategy {
         let is_deployment = workload.at("kind") == "Deployment";
         let strategy = workload.at(if is_deployment { "spec.strategy" } else { "spec.updateStrategy" });
         let partition = json::count(strategy.at("rollingUpdate.partition")).unwrap_or(0);
-        let given =
+        let configured =
             json::share(strategy.at("rollingUpdate.maxUnavailable"), replicas, workload.at("kind") == "DaemonSet");
         let surges =
             json::share(strategy.at("rollingUpdate.maxSurge"), replicas, true).map_or(is_deployment, |surge| surge > 0);
@@ -40,7 +40,7 @@ impl Strategy {
             _ if workload.at("spec.paused") == true || (partition > 0 && partition >= replicas) => return Self::Manual,
             Some("OnDelete") => return Self::Manual,
             Some("Recreate") => replicas,
-            _ => given.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!surges)),
+            _ => configured.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!surges)),
         };
         Self::Rolling { partition, unavailable }
     }
@@ -97,7 +97,7 @@ impl<'a> Rollout<'a> {
         }
     }
 
-    /// Returns the most Pods that are down at once, counting those that are not ready already.
+    /// Returns the maximum number of Pods that are down at once, including those that are already unready.
     fn down(&self, sides: &Comparison<'_>) -> u32 {
         let Strategy::Rolling { partition, unavailable } = self.strategy else { return 0 };
         let replaced = self.old.count().min(self.new.count()).saturating_sub(partition);
@@ -110,20 +110,22 @@ impl<'a> Rollout<'a> {
 }
 
 fn is_measured(view: &View<'_>) -> bool {
-    let Some((part, workload)) = view.part(Role::Broker).zip(view.workload()) else { return false };
-    let has_word = |field: &str, word: &str| {
+    let Some((component, workload)) = view.component(Role::Broker).zip(view.workload()) else { return false };
+    let has_arg = |field: &str, arg: &str| {
         view.value
             .pod_spec()
             .items("containers")
             .iter()
-            .any(|container| container.items(field).iter().any(|own| own == word))
+            .any(|container| container.items(field).iter().any(|item| item == arg))
     };
     // TLS and ACL slow down the requests of the switchover.
-    let has_acl =
-        part.likely_files().iter().any(|file| view.side.found.setting(*file, "authenticationEnabled").is_some());
+    let has_acl = component
+        .likely_files()
+        .iter()
+        .any(|file| view.side.inventory.setting(*file, "authenticationEnabled").is_some());
     view.side.analysis.is_measured
-        && has_word("lifecycle.preStop.exec.command", "hand-over")
-        && has_word("args", "-Dtls.server.mode=disabled")
+        && has_arg("lifecycle.preStop.exec.command", "hand-over")
+        && has_arg("args", "-Dtls.server.mode=disabled")
         && !has_acl
         && view.side.analysis.group(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
 }
@@ -150,14 +152,14 @@ impl<'a> Outage<'a> {
             totals: BTreeMap::new(),
             writable: BTreeSet::new(),
         };
-        for part in &sides.new.found.parts {
-            let (total, _) = outage.totals.entry(part.role).or_default();
-            *total = total.saturating_add(sides.new.found.workload(part).map_or(0, Workload::count));
+        for component in &sides.new.inventory.parts {
+            let (total, _) = outage.totals.entry(component.role).or_default();
+            *total = total.saturating_add(sides.new.inventory.workload(component).map_or(0, Workload::count));
         }
         for rollout in rollouts {
             let down = rollout.down(sides);
-            for part in sides.new.found.parts_of(rollout.new) {
-                let (_, total) = outage.totals.entry(part.role).or_default();
+            for component in sides.new.inventory.parts_of(rollout.new) {
+                let (_, total) = outage.totals.entry(component.role).or_default();
                 *total = total.saturating_add(down);
             }
             // The lowest ordinals include a static master.
@@ -264,10 +266,12 @@ impl<'a> Outage<'a> {
     }
 }
 
-/// A broker starts beside the one that it replaces.
+/// Assesses a rollout that starts a new broker before it stops the old one.
 fn surge(sides: &Comparison<'_>, workload: &Workload) -> (Severity, Sentence) {
-    let shares_store =
-        sides.new.part(workload, Role::Broker).is_some_and(|part| !sides.new.found.kept_folders(part, 0).is_empty());
+    let shares_store = sides
+        .new
+        .component(workload, Role::Broker)
+        .is_some_and(|component| !sides.new.inventory.kept_folders(component, 0).is_empty());
     if shares_store {
         return (
             Severity::Stop,
@@ -292,7 +296,9 @@ pub(super) fn assess(sides: &Comparison<'_>, rollouts: &[Rollout<'_>], ledger: &
         && ledger.worst().is_none_or(|worst| worst < Severity::Clients);
     for rollout in rollouts.iter().filter(|rollout| rollout.old.count() > 0 && rollout.new.count() > 0) {
         let roles = [Role::Broker, Role::Proxy, Role::NameServer, Role::Controller];
-        let Some(role) = roles.into_iter().find(|role| sides.new.part(rollout.new, *role).is_some()) else { continue };
+        let Some(role) = roles.into_iter().find(|role| sides.new.component(rollout.new, *role).is_some()) else {
+            continue;
+        };
         let (severity, message) =
             if role == Role::Broker { outage.brokers(rollout, quotes_pause) } else { outage.others(role) };
         let mut effect = Effect::new(severity, message).with_changes(rollout.changes.clone());

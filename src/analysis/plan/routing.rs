@@ -12,27 +12,25 @@ use crate::cluster::{Listener, Role};
 use crate::diagnostic::say;
 
 pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, ledger: &mut Ledger) {
-    for part in sides
-        .old
-        .found
-        .parts
-        .iter()
-        .filter(|part| matches!(part.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy))
+    for component in
+        sides.old.inventory.parts.iter().filter(|component| {
+            matches!(component.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy)
+        })
     {
-        let Some(workload) = sides.old.found.workload(part) else { continue };
-        let Some((successor, new_part)) =
-            sides.successor(workload).and_then(|new| Some((new, sides.new.part(new, part.role)?)))
+        let Some(workload) = sides.old.inventory.workload(component) else { continue };
+        let Some((successor, new_component)) =
+            sides.successor(workload).and_then(|new| Some((new, sides.new.component(new, component.role)?)))
         else {
             continue;
         };
-        for service in sides.old.found.services_of(workload) {
+        for service in sides.old.inventory.services_of(workload) {
             let ordinal = service.ordinal(workload).unwrap_or(0);
             let is_rejected = transition.rejected.contains(&successor.place.document);
             let route = Route {
                 sides,
                 service,
                 workloads: [workload, successor],
-                parts: [part, new_part],
+                components: [component, new_component],
                 ordinal,
                 is_rejected,
             };
@@ -45,12 +43,12 @@ pub(super) fn assess(sides: &Comparison<'_>, transition: &mut Transition<'_>, le
     lost_addresses(sides, transition, ledger);
 }
 
-/// An old Service and one server behind it.
+/// An old Service and one of its backends.
 struct Route<'a> {
     sides: &'a Comparison<'a>,
     service: &'a Service,
     workloads: [&'a Workload; 2],
-    parts: [&'a Part; 2],
+    components: [&'a Part; 2],
     ordinal: u32,
     /// True if the Pods keep their old template.
     is_rejected: bool,
@@ -59,11 +57,12 @@ struct Route<'a> {
 impl Route<'_> {
     fn effect(&self) -> Option<Effect> {
         let (sides, service) = (self.sides, self.service);
-        let ([old, new], [part, _]) = (self.workloads, self.parts);
-        let is_advertised =
-            part.role == Role::Broker && service.is_outside() && service.ports.iter().any(|port| self.is_served(port));
+        let ([old, new], [component, _]) = (self.workloads, self.components);
+        let is_advertised = component.role == Role::Broker
+            && service.is_outside()
+            && service.ports.iter().any(|port| self.is_served(port));
         let Some(successor) =
-            sides.new.counterpart(&service.identity).and_then(|object| sides.new.found.service_at(&object.place))
+            sides.new.counterpart(&service.identity).and_then(|object| sides.new.inventory.service_at(&object.place))
         else {
             let message = say!(
                 "Clients lose the running brokers if these Services are pruned: the brokers advertise their addresses until they restart"
@@ -77,9 +76,9 @@ impl Route<'_> {
     }
 
     fn selector(&self, successor: &Service, is_advertised: bool) -> Option<Effect> {
-        let [part, _] = self.parts;
+        let [component, _] = self.components;
         let is_used = is_advertised
-            || matches!(part.role, Role::NameServer | Role::Proxy)
+            || matches!(component.role, Role::NameServer | Role::Proxy)
             || self.sides.old.references().is_dialled(&self.service.identity.name);
         let selects = |workload| {
             successor.selects(workload) && successor.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
@@ -108,14 +107,14 @@ impl Route<'_> {
 
     /// Returns the container port that a Service port reaches in the old (0) or new (1) Pods.
     fn target(&self, side: usize, port: &ServicePort) -> Option<u16> {
-        self.parts.get(side)?.container.as_ref()?.port_behind(port)
+        self.components.get(side)?.container.as_ref()?.port_behind(port)
     }
 
     /// Returns whether the old (0) or new (1) server accepts clients on a port; `None` if its config is unknown.
     fn listens(&self, side: usize, port: Option<u16>) -> Option<bool> {
         let listeners =
-            [self.sides.old, self.sides.new].get(side)?.found.listens(self.parts.get(side)?, self.ordinal)?;
-        Some(listeners.iter().any(|(listener, own)| *listener != Listener::Metrics && Some(*own) == port))
+            [self.sides.old, self.sides.new].get(side)?.inventory.listens(self.components.get(side)?, self.ordinal)?;
+        Some(listeners.iter().any(|(listener, listening)| *listener != Listener::Metrics && Some(*listening) == port))
     }
 
     /// Returns false for a port that only serves metrics, or nothing.
@@ -132,7 +131,7 @@ impl Route<'_> {
                 ),
             )
         };
-        let is_broker = self.parts.iter().all(|server| server.role == Role::Broker);
+        let is_broker = self.components.iter().all(|server| server.role == Role::Broker);
         let Some(kept) = successor.ports.iter().find(|other| other.port == port.port) else {
             // `lost_addresses` reports the ports of name servers and proxies.
             return (is_broker
@@ -169,7 +168,7 @@ fn addresses(side: &Side<'_>, role: Role) -> Vec<Address> {
     let mut addresses = Vec::new();
     for (workload, _) in side.servers(role).filter(|(workload, _)| workload.count() > 0) {
         let has_pod = |service: &&Service| service.ordinal(workload).is_none_or(|ordinal| ordinal < workload.count());
-        for service in side.found.services_of(workload).filter(has_pod) {
+        for service in side.inventory.services_of(workload).filter(has_pod) {
             addresses.extend(if service.is_headless { pod_names(service, workload) } else { ports(service) });
         }
     }
@@ -190,20 +189,20 @@ fn pod_names(service: &Service, workload: &Workload) -> Vec<Address> {
 fn ports(service: &Service) -> Vec<Address> {
     let mut addresses = Vec::new();
     for port in service.ports.iter().filter(|port| !is_metrics(port)) {
-        let own = format!("{}:{}", service.identity.name, port.port);
+        let internal = format!("{}:{}", service.identity.name, port.port);
         let outside = match (service.kind.as_str(), port.node_port.as_deref()) {
-            ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {own}")]),
+            ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {internal}")]),
             // A manifest that omits the number keeps the node port.
             ("NodePort", number) => Some(
                 number
                     .map(|number| format!("NodePort {number}"))
                     .into_iter()
-                    .chain([format!("NodePort {own}")])
+                    .chain([format!("NodePort {internal}")])
                     .collect(),
             ),
             _ => None,
         };
-        for (keys, is_outside) in outside.map(|keys| (keys, true)).into_iter().chain([(vec![own], false)]) {
+        for (keys, is_outside) in outside.map(|keys| (keys, true)).into_iter().chain([(vec![internal], false)]) {
             addresses.push(Address {
                 text: keys.first().cloned().unwrap_or_default(),
                 keys,

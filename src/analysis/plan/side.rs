@@ -21,8 +21,8 @@ use crate::yaml::{FieldPath, Node};
 
 /// A cluster, as manifests describe it.
 pub struct Side<'a> {
-    /// The `document` of a place is an index into `objects`.
-    pub(super) found: Found,
+    /// The discovered components. Their `document` numbers are indexes into `objects`.
+    pub(super) inventory: Found,
     pub(super) sources: &'a Sources,
     pub(super) objects: Vec<Object>,
     /// True if an API server returned the objects.
@@ -71,10 +71,10 @@ pub(super) fn label(kind: &str, name: &str) -> String {
 }
 
 impl<'a> Side<'a> {
-    /// Reads a stream of manifests.
+    /// Reads the manifests in these files.
     ///
     /// # Errors
-    /// What of it cannot be read.
+    /// A file is not valid YAML.
     pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
         Self::read_within(sources, files, None, analyse(sources, files, None)?)
     }
@@ -107,7 +107,7 @@ impl<'a> Side<'a> {
     ) -> Result<Self, Diagnostics> {
         let Counts { objects, workloads, services } = analysis.counts;
         let mut side = Self {
-            found: Found::default(),
+            inventory: Found::default(),
             sources,
             objects: Vec::with_capacity(objects),
             is_live: false,
@@ -131,7 +131,7 @@ impl<'a> Side<'a> {
         })?;
         side.index = (0..side.objects.len()).collect();
         side.index.sort_by_key(|index| side.objects.get(*index).map(|object| sort_key(&object.identity)));
-        side.found = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
+        side.inventory = finder.finish(&mut |number| maps.get_mut(number)?.take().map(|tree| *tree));
         Ok(side)
     }
 
@@ -177,24 +177,24 @@ impl<'a> Side<'a> {
         !is_elsewhere && is_same_instance && (!needs_mark || live::was_applied(live))
     }
 
-    /// Returns true when there is a server of RocketMQ in it.
+    /// Returns true if the manifests contain a RocketMQ component.
     pub fn has_servers(&self) -> bool {
-        !self.found.parts.is_empty()
+        !self.inventory.parts.is_empty()
     }
 
-    /// Returns true when a server has the same kind and name in both.
+    /// Returns true if both sides have a RocketMQ workload with the same kind and name.
     pub fn meets(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<String> {
             let mut names = BTreeSet::new();
             names.extend(
-                side.found.workloads.iter().map(|workload| label(&workload.identity.kind, &workload.identity.name)),
+                side.inventory.workloads.iter().map(|workload| label(&workload.identity.kind, &workload.identity.name)),
             );
             names
         };
         !names(self).is_disjoint(&names(other))
     }
 
-    /// Returns the object of this side that is the same as an object of the other. The last duplicate wins, as in an apply.
+    /// Returns this side's version of an object from the other side. The last duplicate wins, as in an apply.
     pub(super) fn counterpart(&self, identity: &Identity) -> Option<&Object> {
         // Kinds have moved out of the group `extensions`.
         let is_same_group = |object: &&Object| {
@@ -204,7 +204,7 @@ impl<'a> Side<'a> {
         // An object without a namespace is applied to whichever the user chooses.
         match identity.namespace.as_deref() {
             None => self.named(&identity.kind, &identity.name).rfind(is_same_group),
-            own => [own, None].into_iter().find_map(|namespace| {
+            namespace => [namespace, None].into_iter().find_map(|namespace| {
                 let key = (identity.kind.as_str(), identity.name.as_str(), namespace);
                 self.range(|other| sort_key(other).cmp(&key)).rfind(is_same_group)
             }),
@@ -230,24 +230,24 @@ impl<'a> Side<'a> {
 
     /// Returns the RocketMQ workload that an object defines.
     pub(super) fn workload(&self, object: &Object) -> Option<&Workload> {
-        self.found.workload(self.found.parts_at(&object.place).next()?)
+        self.inventory.workload(self.inventory.parts_at(&object.place).next()?)
     }
 
-    pub(super) fn part(&self, workload: &Workload, role: Role) -> Option<&Part> {
-        self.found.parts_of(workload).find(|part| part.role == role)
+    pub(super) fn component(&self, workload: &Workload, role: Role) -> Option<&Part> {
+        self.inventory.parts_of(workload).find(|component| component.role == role)
     }
 
-    /// Returns the workloads of a role, each with its part.
+    /// Returns the workloads of a role, each with its component.
     pub(super) fn servers(&self, role: Role) -> impl Iterator<Item = (&Workload, &Part)> {
-        self.found
+        self.inventory
             .parts
             .iter()
-            .filter(move |part| part.role == role)
-            .filter_map(|part| Some((self.found.workload(part)?, part)))
+            .filter(move |component| component.role == role)
+            .filter_map(|component| Some((self.inventory.workload(component)?, component)))
     }
 
-    /// Returns the component label of an object that `rmq` rendered. Helm overwrites `managed-by`, so that label is no evidence.
-    pub(super) fn component<'v>(&self, object: &'v Value) -> Option<&'v str> {
+    /// Returns the component label of an object that `rmq` rendered. `managed-by` is unreliable: Helm overwrites it.
+    pub(super) fn component_label<'v>(&self, object: &'v Value) -> Option<&'v str> {
         let labels = object.at("metadata.labels");
         let is_rendered = self.has_rendered && labels.field("app.kubernetes.io/name") == "rocketmq";
         is_rendered.then(|| labels.field("app.kubernetes.io/component").as_str().unwrap_or(""))

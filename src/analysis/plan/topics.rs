@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::agent::words;
+use super::agent::command_line;
 use super::comparison::Comparison;
 use super::json::Lookup;
 use super::ledger::Ledger;
@@ -28,23 +28,23 @@ type Declarations = BTreeMap<String, Vec<String>>;
 fn declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> {
     let jobs =
         side.objects.iter().filter(|object| object.identity.kind == "Job").map(|object| (object, object.value()));
-    let jobs = jobs.filter(|(_, job)| side.component(job) == Some("topics"));
+    let jobs = jobs.filter(|(_, job)| side.component_label(job) == Some("topics"));
     let (_, job) = jobs.max_by_key(|(object, job)| {
         (other.counterpart(&object.identity).is_some(), job.text("metadata.creationTimestamp").map(str::to_owned))
     })?;
     let container = job.pod_spec().items("containers").first()?;
     let mut declarations = Declarations::new();
-    // Earlier releases pass a script before the word `topics`.
+    // Earlier releases pass a script before the `topics` argument.
     let skipped = if runs_agent(container) { 1 } else { 2 };
     for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
-        let mut words = line.split(' ').map(str::to_owned);
-        declarations.insert(format!("{} {}", words.next()?, words.next()?), words.collect());
+        let mut fields = line.split(' ').map(str::to_owned);
+        declarations.insert(format!("{} {}", fields.next()?, fields.next()?), fields.collect());
     }
     Some(declarations)
 }
 
 fn runs_agent(container: &Value) -> bool {
-    agent::arguments(words(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
+    agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
 }
 
 /// Returns true if a Job runs the agent's `topics` command or the script before it, and nothing else.
@@ -52,7 +52,8 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
     let is_released = |script: &str| digest::hex(script.as_bytes()) == RELEASED_SCRIPT;
-    let runs_script = container.items("command") == ["bash", "-c"] && words(container).nth(2).is_some_and(is_released);
+    let runs_script =
+        container.items("command") == ["bash", "-c"] && command_line(container).nth(2).is_some_and(is_released);
     (runs_agent(container) || runs_script)
         && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
 }
@@ -78,7 +79,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
                 let is_fifo = before.get(1).is_some_and(|kind| kind == "FIFO");
                 ledger.record(
                     name,
-                    format!("{field}: {} → {}", shown(field, old), shown(field, new)),
+                    format!("{field}: {} → {}", display_value(field, old), display_value(field, new)),
                     verdict(field, [old, new], is_fifo),
                 );
             }
@@ -91,7 +92,7 @@ pub(super) fn assess(sides: &Comparison<'_>, ledger: &mut Ledger) {
 }
 
 /// Returns a field as the values spell it.
-fn shown(field: &str, value: &str) -> String {
+fn display_value(field: &str, value: &str) -> String {
     match (field, value) {
         ("allow", "2") => "pub",
         ("allow", "4") => "sub",

@@ -1,4 +1,4 @@
-//! The three outcomes of a change.
+//! The verdict on a single change.
 
 use super::{Effect, Severity};
 use crate::diagnostic::Sentence;
@@ -12,7 +12,7 @@ pub(super) enum Verdict {
     Harmful(Box<Effect>),
     /// A check of the whole workload or cluster reports its effect.
     Covered,
-    /// Its effect is unknown. The sentence says what the effect depends on.
+    /// Its effect is unknown. The message says what the effect depends on.
     NotAssessed(Option<Sentence>),
 }
 

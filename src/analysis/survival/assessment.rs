@@ -14,7 +14,7 @@ pub struct Assessment {
     pub(crate) causes: Vec<Cause>,
     /// The findings that report message loss in this cluster, by this failure or otherwise.
     pub(crate) risks: Vec<Code>,
-    /// The nodes whose failure is the worst, if any node may fail and some are known.
+    /// The worst nodes to lose. Empty unless the failure names no node and the placement of some Pods is known.
     pub(crate) worst_nodes: Vec<String>,
     /// The failed Pods that cordoned nodes keep from being scheduled again.
     pub(crate) pending: Vec<String>,
@@ -51,7 +51,7 @@ impl Assumption {
         Self { premise, subjects: Vec::new() }
     }
 
-    /// Returns an assumption about these objects; nothing if there are none.
+    /// Returns an assumption about these objects, or `None` if there are none.
     pub(crate) fn about<S: Into<String>>(premise: Premise, subjects: impl IntoIterator<Item = S>) -> Option<Self> {
         let subjects: Vec<String> = subjects.into_iter().map(Into::into).collect();
         (!subjects.is_empty()).then_some(Self { premise, subjects })

@@ -45,9 +45,9 @@ impl Cause {
 pub(super) enum Flush {
     /// Before it acknowledges the message.
     Sync,
-    /// Afterwards.
+    /// After it acknowledges the message.
     Async,
-    /// Afterwards, whatever `flushDiskType` says.
+    /// After it acknowledges the message, regardless of `flushDiskType`.
     Dledger,
     Unknown,
 }
@@ -70,12 +70,12 @@ fn values<'a>(brokers: &'a Brokers, key: &'a str) -> impl Iterator<Item = &'a st
     brokers.config.iter().flatten().filter(move |entry| entry.key.value == key).map(|entry| entry.value.trim())
 }
 
-/// Returns true when a known config file enables a switch.
+/// Returns true when a known config file sets a key to `true`.
 pub(super) fn is_on(brokers: &Brokers, key: &str) -> bool {
     values(brokers, key).any(|value| value.eq_ignore_ascii_case("true"))
 }
 
-fn runs(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
+fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
     brokers.version.as_ref().is_ok_and(|version| is_affected(version.value))
 }
 
@@ -85,11 +85,17 @@ pub(super) fn defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> 
     let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
     let never_replicates = brokers.is_in(Mode::Controller)
         && has_long_name
-        && runs(brokers, |version| version.is_v5() && !version.copies_under_long_names());
+        && runs_version(brokers, |version| version.is_v5() && !version.copies_under_long_names());
     let all = [
         (Cause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
-        (Cause::DledgerRecovery, brokers.is_in(Mode::Dledger) && runs(brokers, Version::dledger_loses_messages)),
-        (Cause::ReplicationDefect, never_replicates || (has_replicas && runs(brokers, Version::replicas_lose_topics))),
+        (
+            Cause::DledgerRecovery,
+            brokers.is_in(Mode::Dledger) && runs_version(brokers, Version::dledger_loses_messages),
+        ),
+        (
+            Cause::ReplicationDefect,
+            never_replicates || (has_replicas && runs_version(brokers, Version::replicas_lose_topics)),
+        ),
         (
             Cause::IncompleteReplicas,
             has_replicas && (is_on(brokers, "duplicationEnable") || is_on(brokers, "syncFromLastFile")),

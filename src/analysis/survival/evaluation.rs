@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::failure::{Failure, count, placed};
 use super::group::Group;
+use super::scenario::{Scenario, count, pod_placements};
 use super::{Cause, CutOff, Fate, Loss, Messages, Outcome, Sending, Status};
 use crate::cluster::model::{Brokers, Known, Model, Team};
 use crate::cluster::{Advertised, Role};
@@ -17,20 +17,20 @@ pub(super) struct Evaluation {
     pub(super) nodes: Vec<String>,
 }
 
-/// The search stops at this many Pods times sets of nodes. Beyond it, each team loses its own worst nodes, which can
-/// only overstate the effect.
-const MOST_STEPS: usize = 200_000;
+/// The limit on Pods times node sets. Above it, each Pod group is assumed to lose its own worst nodes, which can only
+/// overstate the effect.
+const MAX_STEPS: usize = 200_000;
 
-/// Returns the worst outcome of a loss; the Pods of `colocated` share a node despite preferred anti-affinity.
-pub(super) fn worst(model: &Model, status: &Status, loss: &Loss, colocated: Option<Role>) -> Known<Evaluation> {
-    let fail = |names: &[String], nodes| evaluate(model, &Failure::new(model, status, (names, nodes), colocated));
-    let nodes = match loss {
+/// Returns the worst outcome of a failure. The Pods of `colocated` share a node despite preferred anti-affinity.
+pub(super) fn worst(model: &Model, status: &Status, failure: &Loss, colocated: Option<Role>) -> Known<Evaluation> {
+    let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated));
+    let nodes = match failure {
         Loss::OneNode => 1,
         Loss::TwoNodes => 2,
         Loss::Named(names) => {
             let mut nodes = BTreeSet::new();
             nodes.extend(names.iter().map(String::as_str));
-            for pod in model.teams().flat_map(|team| &team.pods) {
+            for pod in model.teams().flat_map(|pod_group| &pod_group.pods) {
                 nodes.remove(pod.as_str());
             }
             return fail(names, count(nodes.len()));
@@ -50,20 +50,20 @@ pub(super) fn worst(model: &Model, status: &Status, loss: &Loss, colocated: Opti
 /// Returns the sets of known nodes to try. Pods without a known node may be on any of them, so no other node is worse.
 fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     let mut known = BTreeSet::new();
-    known.extend(model.teams().flat_map(|team| placed(team, status)).filter_map(|(_, node)| node));
+    known.extend(model.teams().flat_map(|pod_group| pod_placements(pod_group, status)).filter_map(|(_, node)| node));
     if !known.is_empty() {
         known.extend(model.proxies.iter().filter_map(|proxies| proxies.entrance.as_deref()));
     }
-    let pods: usize = model.teams().map(|team| team.pods.len()).sum();
-    if known.len().saturating_pow(size).saturating_mul(pods) > MOST_STEPS {
+    let pods: usize = model.teams().map(|pod_group| pod_group.pods.len()).sum();
+    if known.len().saturating_pow(size).saturating_mul(pods) > MAX_STEPS {
         return Vec::new();
     }
     let mut sets = Vec::new();
-    for (number, first) in known.iter().enumerate() {
+    for (index, first) in known.iter().enumerate() {
         if size == 1 || known.len() == 1 {
             sets.push(vec![(*first).to_owned()]);
         } else {
-            sets.extend(known.iter().skip(number + 1).map(|second| vec![(*first).to_owned(), (*second).to_owned()]));
+            sets.extend(known.iter().skip(index + 1).map(|second| vec![(*first).to_owned(), (*second).to_owned()]));
         }
     }
     sets
@@ -71,7 +71,7 @@ fn node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
 
 impl Outcome {
     /// Returns a key that orders outcomes from mild to severe.
-    pub(super) fn weight(&self) -> impl Ord + use<> {
+    pub(super) fn severity_key(&self) -> impl Ord + use<> {
         (self.messages, self.sending, self.cut_off.len(), self.pause, !self.spares_brokers())
     }
 }
@@ -80,75 +80,82 @@ impl Evaluation {
     /// Returns the worse of two. One node can be the worst for producers and another for messages, so both count.
     fn or_worse(self, other: Self) -> Self {
         let (mut worse, milder) =
-            if other.outcome.weight() > self.outcome.weight() { (other, self) } else { (self, other) };
+            if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
         let (outcome, milder) = (&mut worse.outcome, milder.outcome);
         outcome.sending = outcome.sending.max(milder.sending);
         outcome.pause = if outcome.sending == Sending::Stops { 0 } else { outcome.pause.max(milder.pause) };
-        let is_in_either = |why: &CutOff| outcome.cut_off.contains(why) || milder.cut_off.contains(why);
+        let is_in_either = |reason: &CutOff| outcome.cut_off.contains(reason) || milder.cut_off.contains(reason);
         outcome.cut_off = CutOff::ALL.iter().copied().filter(is_in_either).collect();
         worse
     }
 }
 
-/// A group with its fate, and the cause of its message loss.
+/// A broker group with its outcome, and the cause of its message loss.
 type Row<'a> = (Group<'a>, (Fate, Option<Cause>));
 
-fn evaluate(model: &Model, failure: &Failure<'_>) -> Known<Evaluation> {
-    let has_controller_quorum = has_controller_quorum(model, failure);
-    let has_name_server = !are_wiped_out(model.registries.iter(), Role::NameServer, failure);
+fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
+    let has_controller_quorum = has_controller_quorum(model, scenario);
+    let has_name_server = !are_all_down(model.registries.iter(), Role::NameServer, scenario);
     let mut rows: Vec<Row<'_>> = Vec::new();
     for brokers in &model.brokers {
-        let is_address_gone = is_address_gone(brokers, failure);
+        let is_address_lost = is_address_lost(brokers, scenario);
         for team in brokers.known_teams()? {
-            let group = Group { brokers, team, has_controller_quorum, has_name_server, is_address_gone };
-            rows.push((group, group.fate(failure.hit(team, Role::Broker))?));
+            let group = Group { brokers, team, has_controller_quorum, has_name_server, is_address_lost };
+            rows.push((group, group.outcome(scenario.impact(team, Role::Broker))?));
         }
     }
-    spare(&mut rows, failure)?;
+    limit_to_failed_nodes(&mut rows, scenario)?;
     let (mut groups, mut causes): (Vec<Fate>, Vec<Cause>) = (Vec::new(), Vec::new());
-    for (_, (fate, cause)) in rows {
+    for (_, (outcome, cause)) in rows {
         causes.extend(cause.filter(|cause| !causes.contains(cause)));
-        match groups.iter_mut().find(|known| is_like(known, &fate)) {
+        match groups.iter_mut().find(|known| has_same_effect(known, &outcome)) {
             Some(known) => known.count += 1,
-            None => groups.push(fate),
+            None => groups.push(outcome),
         }
     }
     let outcome = Outcome {
-        // Clients send to any group that takes messages.
-        sending: groups.iter().map(|fate| fate.sending).min().ok_or("no brokers are described")?,
-        pause: groups.iter().filter(|fate| fate.sending == Sending::GoesOn).map(|fate| fate.pause).max().unwrap_or(0),
-        messages: groups.iter().map(|fate| fate.messages).max().unwrap_or(Messages::Kept),
-        cut_off: cut_off(model, failure, has_name_server),
+        // Producers can use any group that accepts messages.
+        sending: groups.iter().map(|group| group.sending).min().ok_or("no brokers are described")?,
+        pause: groups
+            .iter()
+            .filter(|group| group.sending == Sending::GoesOn)
+            .map(|group| group.pause)
+            .max()
+            .unwrap_or(0),
+        messages: groups.iter().map(|group| group.messages).max().unwrap_or(Messages::Kept),
+        cut_off: cut_off(model, scenario, has_name_server),
         groups,
     };
     Ok(Evaluation { outcome, causes, nodes: Vec::new() })
 }
 
-fn is_like(one: &Fate, other: &Fate) -> bool {
-    let effect = |fate: &Fate| (fate.brokers, fate.left, fate.sending, fate.pause, fate.messages, fate.reason);
-    effect(one) == effect(other)
+fn has_same_effect(left: &Fate, right: &Fate) -> bool {
+    let effect = |group: &Fate| (group.brokers, group.left, group.sending, group.pause, group.messages, group.reason);
+    effect(left) == effect(right)
 }
 
-/// Spares groups that share no node: each dead node hits one of them at most, and the worst ones are taken.
-fn spare(rows: &mut [Row<'_>], failure: &Failure<'_>) -> Known<()> {
-    let mut circles: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (number, (group, _)) in rows.iter().enumerate().filter(|(_, (group, _))| failure.may_hit_any(group.team)) {
-        // A group that is down already has no Pod that a failed node could take.
-        let is_up = failure.spared(group.team).down < count(group.team.pods.len());
-        if let Some(circle) = group.team.circle.as_ref().filter(|_| is_up) {
-            circles.entry(circle).or_default().push(number);
+/// Among groups that never share a node, each failed node affects at most one. Only the worst ones keep their outcome.
+fn limit_to_failed_nodes(rows: &mut [Row<'_>], scenario: &Scenario<'_>) -> Known<()> {
+    let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (index, (group, _)) in rows.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.team))
+    {
+        // A group that is already down has no Pod on a failed node.
+        let is_up = scenario.impact_without_node_failure(group.team).down < count(group.team.pods.len());
+        if let Some(key) = group.team.circle.as_ref().filter(|_| is_up) {
+            exclusive_sets.entry(key).or_default().push(index);
         }
     }
-    for mut circle in circles.into_values() {
-        for _ in 0..failure.nodes {
-            let weight = |number: &usize| rows.get(*number).map(|(_, (fate, _))| (fate.messages, fate.sending));
-            // Among equally bad ones, the first is taken.
-            let worst = (0..circle.len()).rev().max_by_key(|place| circle.get(*place).and_then(weight));
-            worst.map(|place| circle.remove(place));
+    for mut indexes in exclusive_sets.into_values() {
+        for _ in 0..scenario.nodes {
+            let severity_key =
+                |index: &usize| rows.get(*index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
+            // On a tie, the first group is chosen.
+            let worst = (0..indexes.len()).rev().max_by_key(|position| indexes.get(*position).and_then(severity_key));
+            worst.map(|position| indexes.remove(position));
         }
-        for number in circle {
-            if let Some((group, fate)) = rows.get_mut(number) {
-                *fate = group.fate(failure.spared(group.team))?;
+        for index in indexes {
+            if let Some((group, outcome)) = rows.get_mut(index) {
+                *outcome = group.outcome(scenario.impact_without_node_failure(group.team))?;
             }
         }
     }
@@ -156,41 +163,42 @@ fn spare(rows: &mut [Row<'_>], failure: &Failure<'_>) -> Known<()> {
 }
 
 /// Workloads of one controller each form one Raft group; any larger workload is a Raft group of its own.
-fn has_controller_quorum(model: &Model, failure: &Failure<'_>) -> bool {
-    let (mut singles, mut singles_left) = (0, 0);
-    for team in model.controllers.iter().map(|controllers| &controllers.team) {
-        let all = count(team.pods.len());
-        let left = all - failure.hit(team, Role::Controller).lost();
-        if all == 1 {
+fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
+    let (mut singles, mut singles_up) = (0, 0);
+    for pod_group in model.controllers.iter().map(|controllers| &controllers.team) {
+        let size = count(pod_group.pods.len());
+        let up = size - scenario.impact(pod_group, Role::Controller).lost();
+        if size == 1 {
             singles += 1;
-            singles_left += left;
-        } else if left <= all / 2 {
+            singles_up += up;
+        } else if up <= size / 2 {
             return false;
         }
     }
-    singles == 0 || singles_left > singles / 2
+    singles == 0 || singles_up > singles / 2
 }
 
-fn cut_off(model: &Model, failure: &Failure<'_>, has_name_server: bool) -> Vec<CutOff> {
-    let mut entrances = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
+fn cut_off(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
+    let mut entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
     let all = [
-        (model.brokers.iter().any(|brokers| is_address_gone(brokers, failure)), CutOff::AtBrokers),
-        (entrances.any(|node| failure.includes(node)), CutOff::AtProxies),
-        (are_wiped_out(model.proxies.iter().map(|proxies| &proxies.team), Role::Proxy, failure), CutOff::NoProxy),
+        (model.brokers.iter().any(|brokers| is_address_lost(brokers, scenario)), CutOff::AtBrokers),
+        (entry_nodes.any(|node| scenario.includes(node)), CutOff::AtProxies),
+        (are_all_down(model.proxies.iter().map(|proxies| &proxies.team), Role::Proxy, scenario), CutOff::NoProxy),
         (!has_name_server, CutOff::NoNameServer),
     ];
-    all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, why)| why).collect()
+    all.into_iter().filter(|(applies, _)| *applies).map(|(_, reason)| reason).collect()
 }
 
-/// Returns true when there are such teams, and no Pod of them remains.
-fn are_wiped_out<'a>(teams: impl Iterator<Item = &'a Team>, role: Role, failure: &Failure<'_>) -> bool {
-    let mut teams = teams.peekable();
-    teams.peek().is_some() && teams.all(|team| failure.hit(team, role).lost() == count(team.pods.len()))
+/// Returns true when there is at least one Pod group, and all of their Pods are down.
+fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a Team>, role: Role, scenario: &Scenario<'_>) -> bool {
+    let mut pod_groups = pod_groups.peekable();
+    pod_groups.peek().is_some()
+        && pod_groups.all(|pod_group| scenario.impact(pod_group, role).lost() == count(pod_group.pods.len()))
 }
 
-/// A broker without a node of its own can run on another one than that whose address clients dial.
-fn is_address_gone(brokers: &Brokers, failure: &Failure<'_>) -> bool {
-    let is_of_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
-    let is_free = brokers.teams.iter().any(|team| team.nodes.is_empty());
-    failure.nodes > 0 && is_of_node && is_free && brokers.exposure == Exposure::NodePort
+/// Returns true when an unpinned broker may advertise the address of a failed node, even if it runs on another node.
+fn is_address_lost(brokers: &Brokers, scenario: &Scenario<'_>) -> bool {
+    let advertises_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
+    let is_unpinned = brokers.teams.iter().any(|team| team.nodes.is_empty());
+    scenario.nodes > 0 && advertises_node && is_unpinned && brokers.exposure == Exposure::NodePort
 }

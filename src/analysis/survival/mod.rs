@@ -6,9 +6,9 @@
 mod assessment;
 mod durability;
 mod evaluation;
-mod failure;
 mod group;
 mod pause;
+mod scenario;
 mod setup;
 mod status;
 
@@ -24,145 +24,145 @@ pub(crate) use status::{NodeStatus, Shortfall, Status};
 use crate::cluster::model::{Known, Model, Road, Team};
 use crate::macros::words;
 
-/// What dies.
+/// The nodes or Pods that fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// One node, whichever it is.
+    /// Any one node.
     OneNode,
-    /// Two nodes at once, whichever they are.
+    /// Any two nodes at once.
     TwoNodes,
     /// These nodes and Pods.
     Named(Vec<String>),
 }
 
 words! {
-    /// What comes of sending, the best first.
+    /// The effect on producers, from best to worst.
     Sending {
-        /// It goes on, perhaps after a pause.
+        /// Sending continues, possibly after a pause.
         GoesOn = "goes-on",
-        /// It stops until what has died is back.
+        /// Sending stops until the failed nodes or Pods recover.
         Stops = "stops",
     }
-    /// What comes of acknowledged messages, the best first.
+    /// The effect on acknowledged messages, from best to worst.
     Messages {
-        /// Every one can be read.
+        /// All messages can be consumed.
         Kept = "kept",
-        /// Some can be read only when what has died is back.
+        /// Some messages are unavailable until the failed nodes or Pods recover.
         Wait = "wait",
-        /// Some are gone.
+        /// Some messages are lost.
         Lost = "lost",
     }
-    /// Why clients are cut off although messages are taken.
+    /// Why some clients cannot connect even if brokers accept messages.
     CutOff {
-        /// Those outside know a broker by the address of a node, and it can run on another one (RMQ501).
+        /// An unpinned broker advertises the address of a node that may have failed (RMQ501).
         AtBrokers = "at-brokers",
-        /// Those outside know the proxies by the address of a node that has died.
+        /// External clients reach the proxies through a failed node.
         AtProxies = "at-proxies",
-        /// No proxy is left until Kubernetes starts another one.
+        /// No proxy is available until Kubernetes starts another one.
         NoProxy = "no-proxy",
-        /// No name server is left to tell new clients where the brokers are.
+        /// No name server is available, so new clients cannot look up routes.
         NoNameServer = "no-name-server",
     }
 }
 
-/// What comes of a loss.
+/// The effect of a failure on a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Outcome {
-    /// What comes of sending.
+    /// The effect on producers.
     pub sending: Sending,
-    /// The longest pause before it goes on, in seconds. It is an estimate unless [`Assessment::is_pause_measured`].
+    /// The longest pause in sending, in seconds. It is an estimate unless [`Assessment::is_pause_measured`].
     pub pause: u32,
-    /// What comes of messages.
+    /// The effect on acknowledged messages.
     pub messages: Messages,
-    /// Why clients may be cut off although messages are taken.
+    /// Why some clients may be unable to connect even if brokers accept messages.
     pub cut_off: Vec<CutOff>,
-    /// What comes of the groups of brokers, those alike together.
+    /// The effect on each broker group. Groups with the same outcome share one entry.
     pub groups: Vec<Fate>,
 }
 
-/// What comes of a group of brokers.
+/// The effect of a failure on a broker group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Fate {
-    /// The group, by the workload that makes it.
+    /// The name of the group's workload.
     pub group: String,
-    /// How many groups share this fate.
+    /// The number of groups with this outcome.
     pub count: usize,
-    /// How many brokers there were.
+    /// The number of brokers in the group.
     pub brokers: u32,
-    /// How many are left.
+    /// The number of brokers that remain.
     pub left: u32,
-    /// What comes of sending.
+    /// The effect on producers.
     pub sending: Sending,
-    /// The longest pause before it goes on, in seconds.
+    /// The longest pause in sending, in seconds.
     pub pause: u32,
-    /// What comes of messages.
+    /// The effect on acknowledged messages.
     pub messages: Messages,
-    /// Why.
+    /// The reason for this outcome.
     pub reason: Reason,
 }
 
 words! {
-    /// Why a group fares as it does.
+    /// The reason for a broker group's outcome.
     Reason {
-        /// Nothing of it has died.
+        /// The failure does not affect the group.
         Untouched = "untouched",
-        /// Another broker takes over.
+        /// The group fails over to another broker.
         TakenOver = "taken-over",
-        /// The master is still there, and enough copies are.
+        /// The master and enough replicas remain.
         MasterLeft = "master-left",
-        /// Too few brokers are left for a message to count as stored.
+        /// Too few brokers remain to acknowledge a message.
         TooFewLeft = "too-few-left",
-        /// No broker takes over from a master in this mode.
+        /// This configuration has no automatic failover.
         NoHeir = "no-heir",
-        /// Too few controllers are left to elect a master.
+        /// The controllers have lost their quorum and cannot elect a master.
         NoElection = "no-election",
-        /// Controllers may elect a broker that has died in the same moment; no other can be elected until it is back.
+        /// The controllers may elect a broker that failed at the same time. No other can be elected until it recovers.
         HeirGone = "heir-gone",
-        /// No name server is left to tell clients of the new master.
+        /// No name server remains, so clients cannot discover the new master.
         NoNameServer = "no-name-server",
-        /// Clients know the master by the address of a node that has died, though it may run on another.
+        /// The master advertises the address of a failed node, although it may run on another node.
         AddressGone = "address-gone",
     }
 }
 
-/// Returns what comes of a loss.
+/// Returns the worst-case outcome of a failure.
 ///
 /// # Errors
 ///
-/// Why that cannot be told, as a clause: manifests do not say everything.
-pub fn survive(model: &Model, loss: &Loss) -> Result<Outcome, String> {
-    outcome(model, loss).map_err(String::from)
+/// The manifests do not determine the outcome. The error is a clause that gives the reason.
+pub fn survive(model: &Model, failure: &Loss) -> Result<Outcome, String> {
+    outcome(model, failure).map_err(String::from)
 }
 
-/// As [`survive`], with a clause that is known in Chinese.
-pub(crate) fn outcome(model: &Model, loss: &Loss) -> Known<Outcome> {
-    Ok(evaluation::worst(model, &Status::default(), loss, None)?.outcome)
+/// As [`survive`], with an error that can be translated.
+pub(crate) fn outcome(model: &Model, failure: &Loss) -> Known<Outcome> {
+    Ok(evaluation::worst(model, &Status::default(), failure, None)?.outcome)
 }
 
 impl Outcome {
-    /// Returns true when messages are taken and none is missing.
+    /// Returns true when sending continues, all messages can be consumed and no client is cut off.
     pub fn is_survived(&self) -> bool {
         self.sending == Sending::GoesOn && self.messages == Messages::Kept && self.cut_off.is_empty()
     }
 
-    /// Returns the usual pause. It was measured only for controller mode as `rmq` renders it.
+    /// Returns the median pause. It was measured only for controller mode as `rmq` renders it.
     pub fn usual_pause(&self, model: &Model) -> Option<u32> {
         pause::median(self.pause).filter(|_| model.road == Road::Values && pause::is_measured(model))
     }
 
     /// Returns true when no broker fails.
     pub(crate) fn spares_brokers(&self) -> bool {
-        self.groups.iter().all(|fate| fate.reason == Reason::Untouched)
+        self.groups.iter().all(|group| group.reason == Reason::Untouched)
     }
 }
 
 impl Model {
     pub(crate) fn teams(&self) -> impl Iterator<Item = &Team> {
-        let of_brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
+        let brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
         let controllers = self.controllers.iter().map(|controllers| &controllers.team);
-        of_brokers.chain(controllers).chain(&self.registries).chain(self.proxies.iter().map(|proxies| &proxies.team))
+        brokers.chain(controllers).chain(&self.registries).chain(self.proxies.iter().map(|proxies| &proxies.team))
     }
 
     /// Returns true for the name of a node or a Pod.

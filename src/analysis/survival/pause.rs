@@ -6,10 +6,10 @@ use crate::rocketmq::{FAILOVER_TIMERS, Version};
 use crate::values::Mode;
 
 /// The longest measured pause after a node lost its power or its network, rounded up.
-pub(super) const OF_NODE: u32 = 20;
+pub(super) const NODE_FAILURE: u32 = 20;
 
 /// The longest measured pause after a process crashed or was stopped, rounded up.
-pub(super) const OF_POD: u32 = 15;
+pub(super) const POD_FAILURE: u32 = 15;
 
 /// Timers that also affect failover, and had RocketMQ's defaults during the measurement.
 const DEFAULT_TIMERS: [&str; 5] = [
@@ -23,8 +23,8 @@ const DEFAULT_TIMERS: [&str; 5] = [
 /// Returns the median that belongs to a longest pause.
 pub(super) fn median(longest: u32) -> Option<u32> {
     match longest {
-        OF_NODE => Some(6),
-        OF_POD => Some(2),
+        NODE_FAILURE => Some(6),
+        POD_FAILURE => Some(2),
         _ => None,
     }
 }
@@ -34,22 +34,22 @@ pub(super) fn median(longest: u32) -> Option<u32> {
 /// The measurement also had the coordinator, which a [`Model`] does not describe.
 pub(crate) fn is_measured(model: &Model) -> bool {
     let [controllers] = model.controllers.as_slice() else { return false };
-    let is_embedded = model.registries.iter().any(|team| team.name == controllers.team.name);
+    let is_embedded = model.registries.iter().any(|pod_group| pod_group.name == controllers.team.name);
     let is_as_measured = |brokers: &Brokers| {
         let versions = Version::new(5, 5, 0)..Version::new(5, 6, 0);
         brokers.is_in(Mode::Controller)
             && brokers.version.as_ref().is_ok_and(|version| versions.contains(&version.value))
-            && brokers.teams.iter().all(|team| team.pods.len() == 3)
+            && brokers.teams.iter().all(|pod_group| pod_group.pods.len() == 3)
             && brokers.config.as_ref().is_ok_and(|config| has_measured_timers(config, model.road))
     };
     controllers.team.pods.len() == 3 && !is_embedded && model.brokers.iter().all(is_as_measured)
 }
 
-/// Values list only the keys that the user overrides; manifests list every key.
-fn has_measured_timers(config: &[ConfigEntry], road: Road) -> bool {
+/// Returns true for the failover timers of the measurement. Values list only overridden keys; manifests list all.
+fn has_measured_timers(config: &[ConfigEntry], input_kind: Road) -> bool {
     let is_unchanged = |(key, value): &(&str, &str)| {
         let mut entries = config.iter().filter(|entry| entry.key.value == *key).peekable();
-        (road == Road::Values || entries.peek().is_some()) && entries.all(|entry| entry.value.trim() == *value)
+        (input_kind == Road::Values || entries.peek().is_some()) && entries.all(|entry| entry.value.trim() == *value)
     };
     FAILOVER_TIMERS.iter().all(is_unchanged) && !config.iter().any(|entry| DEFAULT_TIMERS.contains(&entry.key.as_str()))
 }

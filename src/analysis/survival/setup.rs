@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::durability::{self, Flush};
 use super::evaluation::worst;
-use super::failure::{Failure, exclusive_teams, placed, unschedulable};
+use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable};
 use super::{Assessment, Assumption, Loss, Messages, NodeStatus, Outcome, Premise, Reason, Status, pause};
 use crate::analysis::lint::checks;
 use crate::cluster::model::{Known, Model, Team};
@@ -31,7 +31,7 @@ impl From<Model> for Setup {
     fn from(model: Model) -> Self {
         let mut risks = Vec::new();
         for code in model.brokers.iter().flat_map(durability::defects).filter_map(super::Cause::code) {
-            add(&mut risks, code);
+            push_unique(&mut risks, code);
         }
         Self {
             model,
@@ -69,7 +69,7 @@ impl From<&Cluster> for Setup {
     }
 }
 
-fn add<T: PartialEq>(list: &mut Vec<T>, item: T) {
+fn push_unique<T: PartialEq>(list: &mut Vec<T>, item: T) {
     if !list.contains(&item) {
         list.push(item);
     }
@@ -84,7 +84,7 @@ impl Setup {
         &self.model
     }
 
-    /// Declares that these names, unless they are known, are nodes of a drawing: any Pod may be on one of them.
+    /// Declares the unknown names to be example nodes of a diagram. Any Pod may run on one of them.
     #[must_use]
     pub fn with_nodes(mut self, names: &[String]) -> Self {
         for name in names {
@@ -96,22 +96,24 @@ impl Setup {
         self
     }
 
-    /// Adds what only values tell: the list of nodes, and the node through which clients reach the proxies.
+    /// Adds what only values contain: the list of nodes, and the node through which clients reach the proxies.
     pub(crate) fn with_values(mut self, cluster: &Cluster) -> Self {
         let Model { nodes, proxies, .. } = Model::from(cluster);
-        for (own, known) in self.model.proxies.iter_mut().zip(proxies) {
-            own.entrance = known.entrance;
+        for (modelled, declared) in self.model.proxies.iter_mut().zip(proxies) {
+            modelled.entrance = declared.entrance;
         }
         self.assumptions.retain(|assumption| assumption.premise != Premise::ProxyAddress);
-        let is_listed = |entrance: &Entrance| cluster.nodes.iter().any(|node| node.address.value == entrance.address);
+        let is_listed = |external: &Entrance| cluster.nodes.iter().any(|node| node.address.value == external.address);
         let unlisted = cluster.proxies.iter().filter(|proxies| {
             *proxies.service == ServiceType::NodePort && !proxies.entrance.as_ref().is_some_and(is_listed)
         });
         let unlisted = unlisted.map(|_| naming::proxies(&cluster.release.name));
         self.assumptions.extend(Assumption::about(Premise::ProxyAddress, unlisted));
         // As RMQ310 reports, brokers beyond the number of nodes stay Pending.
-        let teams = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
-        teams.filter(|team| team.is_apart && team.pods.len() > nodes.len()).for_each(|team| team.confine(&nodes));
+        let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
+        pod_groups
+            .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
+            .for_each(|pod_group| pod_group.confine(&nodes));
         self.model.nodes = nodes;
         self
     }
@@ -121,12 +123,12 @@ impl Setup {
         let mut errors = Vec::new();
         for finding in findings.iter() {
             if message_loss.contains(&finding.code) || finding.code == checks::STORAGE_EPHEMERAL {
-                add(&mut self.risks, finding.code);
+                push_unique(&mut self.risks, finding.code);
             } else if finding.severity == Severity::Error
                 && finding.code.number < FIRST_SECURITY_CODE
                 && !self.risks.contains(&finding.code)
             {
-                add(&mut errors, finding.code.to_string());
+                push_unique(&mut errors, finding.code.to_string());
             }
         }
         self.assumptions.extend(Assumption::about(Premise::LintErrors, errors));
@@ -134,11 +136,11 @@ impl Setup {
 
     /// Returns true for a Pod, a node or a zone that the input names.
     pub(crate) fn knows(&self, name: &str) -> bool {
-        self.meaning(name) != Premise::UnknownName
+        self.classify(name) != Premise::UnknownName
     }
 
-    fn meaning(&self, name: &str) -> Premise {
-        let pods = || self.model.teams().flat_map(|team| placed(team, &self.status));
+    fn classify(&self, name: &str) -> Premise {
+        let pods = || self.model.teams().flat_map(|pod_group| pod_placements(pod_group, &self.status));
         if pods().any(|(pod, _)| pod == name) {
             Premise::Pod
         } else if self.model.has(name)
@@ -157,15 +159,15 @@ impl Setup {
         self.status.nodes.iter().filter(move |node| node.domains.iter().any(|domain| domain == zone))
     }
 
-    /// Returns the outcome of a loss, and the assumptions behind it. Of several clusters, the worst affected one counts.
+    /// Returns the outcome of a failure with its assumptions. With several clusters, it reports the worst affected one.
     ///
     /// # Errors
     ///
     /// Why the outcome cannot be determined, as a clause.
-    pub fn assess(&self, loss: &Loss) -> Known<Assessment> {
-        let (loss, assumptions) = self.resolve(loss);
+    pub fn assess(&self, failure: &Loss) -> Known<Assessment> {
+        let (failure, assumptions) = self.resolve(failure);
         if self.clusters.is_empty() {
-            return self.evaluate(&loss, assumptions);
+            return self.evaluate(&failure, assumptions);
         }
         let mut single = Self { clusters: Vec::new(), ..self.clone() };
         let mut all = Vec::new();
@@ -173,74 +175,79 @@ impl Setup {
             single.model.clone_from(model);
             // A Pod of another cluster must not be counted as an unknown node.
             let is_relevant =
-                |name: &&String| single.meaning(name) == Premise::Pod || self.meaning(name) != Premise::Pod;
-            let own = match &loss {
+                |name: &&String| single.classify(name) == Premise::Pod || self.classify(name) != Premise::Pod;
+            let in_cluster = match &failure {
                 Loss::Named(names) => Loss::Named(names.iter().filter(is_relevant).cloned().collect()),
                 other => other.clone(),
             };
-            let mut assessment = single.evaluate(&own, assumptions.clone())?;
+            let mut assessment = single.evaluate(&in_cluster, assumptions.clone())?;
             assessment.assumptions.extend(Assumption::about(Premise::WorstCluster, [name]));
             all.push(assessment);
         }
-        // Among equally bad ones, the first is reported.
-        let weight = |one: &Assessment| (!one.outcome.is_survived(), one.outcome.weight(), one.assumptions.len());
-        all.into_iter().rev().max_by_key(weight).ok_or_else(|| "no brokers are described".into())
+        // On a tie, the first cluster is reported.
+        let severity_key = |assessment: &Assessment| {
+            (!assessment.outcome.is_survived(), assessment.outcome.severity_key(), assessment.assumptions.len())
+        };
+        all.into_iter().rev().max_by_key(severity_key).ok_or_else(|| "no brokers are described".into())
     }
 
-    /// Assesses a loss whose names are resolved.
-    fn evaluate(&self, loss: &Loss, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
-        let evaluation = worst(&self.model, &self.status, loss, None)?;
+    /// Assesses a failure whose names are resolved.
+    fn evaluate(&self, failure: &Loss, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
+        let evaluation = worst(&self.model, &self.status, failure, None)?;
         let outcome = evaluation.outcome;
-        let are_only_pods = !assumptions.is_empty() && assumptions.iter().all(|one| one.premise == Premise::Pod);
-        assumptions.extend(self.preferences(loss, &outcome)?);
+        let are_only_pods =
+            !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == Premise::Pod);
+        assumptions.extend(self.preferences(failure, &outcome)?);
         assumptions.extend(self.unknowns(&outcome));
-        let applies = |one: &&Assumption| !(are_only_pods && one.premise == Premise::ProxyAddress);
+        let applies = |assumption: &&Assumption| !(are_only_pods && assumption.premise == Premise::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
         assumptions.extend(self.state());
-        let is_degraded = assumptions
-            .iter()
-            .any(|one| matches!(one.premise, Premise::Unready | Premise::UnreadyUnnamed | Premise::Unschedulable));
+        let is_degraded = assumptions.iter().any(|assumption| {
+            matches!(assumption.premise, Premise::Unready | Premise::UnreadyUnnamed | Premise::Unschedulable)
+        });
         Ok(Assessment {
             is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
             causes: evaluation.causes,
             risks: self.risks.clone(),
-            pending: self.pending(if let Loss::Named(names) = loss { names } else { &evaluation.nodes }),
+            pending: self.pending(if let Loss::Named(names) = failure { names } else { &evaluation.nodes }),
             worst_nodes: if outcome.is_survived() { Vec::new() } else { evaluation.nodes },
             assumptions,
             outcome,
         })
     }
 
-    /// Replaces each zone by its nodes, and says what each name was taken to be.
-    fn resolve(&self, loss: &Loss) -> (Loss, Vec<Assumption>) {
-        let Loss::Named(given) = loss else { return (loss.clone(), Vec::new()) };
+    /// Replaces each zone with its nodes, and records how each name was interpreted.
+    fn resolve(&self, failure: &Loss) -> (Loss, Vec<Assumption>) {
+        let Loss::Named(given) = failure else { return (failure.clone(), Vec::new()) };
         let (mut names, mut assumptions) = (Vec::new(), Vec::new());
         for premise in [Premise::Pod, Premise::Node, Premise::Zone, Premise::UnknownName] {
-            let mut own = Vec::new();
-            for name in given.iter().filter(|name| self.meaning(name) == premise) {
+            let mut matching = Vec::new();
+            for name in given.iter().filter(|name| self.classify(name) == premise) {
                 match premise {
-                    Premise::Zone => own.extend(self.nodes_in(name).map(|node| node.name.clone())),
-                    _ => add(&mut own, name.clone()),
+                    Premise::Zone => matching.extend(self.nodes_in(name).map(|node| node.name.clone())),
+                    _ => push_unique(&mut matching, name.clone()),
                 }
             }
-            names.extend(own.iter().cloned());
-            assumptions.extend(Assumption::about(premise, own));
+            names.extend(matching.iter().cloned());
+            assumptions.extend(Assumption::about(premise, matching));
         }
         (Loss::Named(names), assumptions)
     }
 
     /// Returns the preferred anti-affinity rules without which the outcome would be worse.
-    fn preferences(&self, loss: &Loss, outcome: &Outcome) -> Known<Vec<Assumption>> {
+    fn preferences(&self, failure: &Loss, outcome: &Outcome) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
         let all: [(_, _, Vec<&Team>); 2] = [
             (Role::NameServer, Premise::NameServersSpread, self.model.registries.iter().collect()),
             (Role::Proxy, Premise::ProxiesSpread, proxies.collect()),
         ];
         let mut assumptions = Vec::new();
-        for (role, premise, teams) in all {
-            let preferred = teams.into_iter().filter(|team| team.is_apart && team.circle.is_none());
-            let Some(assumption) = Assumption::about(premise, preferred.map(|team| &team.name)) else { continue };
-            if worst(&self.model, &self.status, loss, Some(role))?.outcome.cut_off != outcome.cut_off {
+        for (role, premise, pod_groups) in all {
+            let preferred = pod_groups.into_iter().filter(|pod_group| pod_group.is_apart && pod_group.circle.is_none());
+            let Some(assumption) = Assumption::about(premise, preferred.map(|pod_group| &pod_group.name)) else {
+                continue;
+            };
+            if worst(&self.model, &self.status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
                 assumptions.push(assumption);
             }
         }
@@ -250,16 +257,18 @@ impl Setup {
     /// Returns what the outcome relies on although the input does not describe it.
     fn unknowns(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
         let Model { brokers, controllers, registries, .. } = &self.model;
-        let has_failover = outcome.groups.iter().any(|fate| fate.reason == Reason::TakenOver);
-        let lacks_controllers = controllers.is_empty() && brokers.iter().any(|one| one.is_in(Mode::Controller));
+        let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
+        let lacks_controllers = controllers.is_empty() && brokers.iter().any(|brokers| brokers.is_in(Mode::Controller));
         let may_have_defect = !outcome.spares_brokers() && outcome.messages != Messages::Lost;
-        let unknown = brokers.iter().filter(|one| {
-            may_have_defect && one.version.is_err() && (one.is_in(Mode::Controller) || one.is_in(Mode::Dledger))
+        let unknown = brokers.iter().filter(|brokers| {
+            may_have_defect
+                && brokers.version.is_err()
+                && (brokers.is_in(Mode::Controller) || brokers.is_in(Mode::Dledger))
         });
         let all = [
             registries.is_empty().then(|| Assumption::new(Premise::NameServersElsewhere)),
             (has_failover && lacks_controllers).then(|| Assumption::new(Premise::ControllersElsewhere)),
-            Assumption::about(Premise::UnknownVersion, unknown.map(|one| &one.label)),
+            Assumption::about(Premise::UnknownVersion, unknown.map(|brokers| &brokers.label)),
         ];
         all.into_iter().flatten()
     }
@@ -270,7 +279,7 @@ impl Setup {
         let cordoned = status.nodes.iter().filter(|node| node.is_cordoned);
         let all = [
             Assumption::about(Premise::Unready, &status.unready),
-            Assumption::about(Premise::UnreadyUnnamed, status.shortfalls.iter().map(|one| &one.workload)),
+            Assumption::about(Premise::UnreadyUnnamed, status.shortfalls.iter().map(|shortfall| &shortfall.workload)),
             Assumption::about(Premise::Unschedulable, unschedulable(&self.model, status)),
             Assumption::about(Premise::Cordoned, cordoned.map(|node| &node.name)),
             (!status.placement.is_empty()).then(|| Assumption::new(Premise::LivePlacement)),
@@ -284,7 +293,7 @@ impl Setup {
                 Flush::Dledger => Premise::DledgerFlush,
                 Flush::Unknown => Premise::UnknownFlush,
             };
-            add(&mut state, Assumption::new(premise));
+            push_unique(&mut state, Assumption::new(premise));
         }
         state
     }
@@ -293,26 +302,27 @@ impl Setup {
     fn pending(&self, names: &[String]) -> Vec<String> {
         let mut pending = Vec::new();
         let nodes = self.status.nodes.iter().filter(|node| node.is_ready && !names.contains(&node.name));
-        let (cordoned, open): (Vec<&NodeStatus>, Vec<&NodeStatus>) = nodes.partition(|node| node.is_cordoned);
+        let (cordoned, schedulable): (Vec<&NodeStatus>, Vec<&NodeStatus>) = nodes.partition(|node| node.is_cordoned);
         if cordoned.is_empty() {
             return pending;
         }
-        let failure = Failure::new(&self.model, &self.status, (names, 0), None);
+        let scenario = Scenario::new(&self.model, &self.status, (names, 0), None);
         let mut exclusive = BTreeSet::new();
-        exclusive.extend(exclusive_teams(&self.model).map(|team| team.name.as_str()));
-        for team in self.model.teams() {
-            let failed: Vec<&str> = failure.named_pods(team).map(|(pod, _)| pod).collect();
-            let mut taken = BTreeSet::new();
-            if exclusive.contains(team.name.as_str()) {
-                let others = placed(team, &self.status).filter(|(pod, _)| !failed.contains(pod));
-                taken.extend(others.filter_map(|(_, node)| node));
+        exclusive.extend(groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()));
+        for pod_group in self.model.teams() {
+            let failed: Vec<&str> = scenario.named_pods(pod_group).map(|(pod, _)| pod).collect();
+            let mut occupied = BTreeSet::new();
+            if exclusive.contains(pod_group.name.as_str()) {
+                let others = pod_placements(pod_group, &self.status).filter(|(pod, _)| !failed.contains(pod));
+                occupied.extend(others.filter_map(|(_, node)| node));
             }
-            for (number, pod) in team.pods.iter().enumerate().filter(|(_, pod)| failed.contains(&pod.as_str())) {
+            for (index, pod) in pod_group.pods.iter().enumerate().filter(|(_, pod)| failed.contains(&pod.as_str())) {
                 let fits = |node: &&NodeStatus| {
-                    !taken.contains(node.name.as_str()) && team.nodes.get(number).is_none_or(|own| *own == node.name)
+                    !occupied.contains(node.name.as_str())
+                        && pod_group.nodes.get(index).is_none_or(|pinned| *pinned == node.name)
                 };
-                if !open.iter().any(fits) && cordoned.iter().any(fits) {
-                    add(&mut pending, pod.clone());
+                if !schedulable.iter().any(fits) && cordoned.iter().any(fits) {
+                    push_unique(&mut pending, pod.clone());
                 }
             }
         }

@@ -2,44 +2,44 @@ use std::io::Write as _;
 
 use super::*;
 
-/// Writes bytes to a file of their own and returns what is wrong with them.
-fn wrong(name: &str, bytes: &[u8]) -> String {
+/// Writes the bytes to a temporary file, and returns its validation error, or an empty string.
+fn check_error(name: &str, bytes: &[u8]) -> String {
     let path = std::env::temp_dir().join(format!("rmq-launcher-{}-{name}", std::process::id()));
     File::create(&path).and_then(|mut file| file.write_all(bytes)).unwrap();
-    let found = check(&mut File::open(&path).unwrap());
+    let result = check(&mut File::open(&path).unwrap());
     std::fs::remove_file(&path).unwrap();
-    found.err().unwrap_or_default()
+    result.err().unwrap_or_default()
 }
 
-fn sealed() -> Vec<u8> {
+fn valid_artifact() -> Vec<u8> {
     seal(b"machine code ".repeat(50_000), VERSION, &machine())
 }
 
 #[test]
-fn what_was_sealed_is_whole() {
-    assert_eq!(wrong("whole", &sealed()), "");
-    assert_eq!(wrong("nothing", &seal(Vec::new(), VERSION, &machine())), "");
+fn intact_artifact_passes_the_check() {
+    assert_eq!(check_error("whole", &valid_artifact()), "");
+    assert_eq!(check_error("nothing", &seal(Vec::new(), VERSION, &machine())), "");
 }
 
 #[test]
-fn any_damage_is_seen() {
-    let sound = sealed();
-    for at in [0, 1, 100_000, sound.len() - FOOTER_LENGTH - 1, sound.len() - 9, sound.len() - 1] {
-        let mut bytes = sound.clone();
-        bytes[at] ^= 1;
-        assert!(wrong("flipped", &bytes).starts_with("is damaged"), "byte {at}");
+fn corruption_and_truncation_are_detected() {
+    let intact = valid_artifact();
+    for offset in [0, 1, 100_000, intact.len() - FOOTER_LENGTH - 1, intact.len() - 9, intact.len() - 1] {
+        let mut bytes = intact.clone();
+        bytes[offset] ^= 1;
+        assert!(check_error("flipped", &bytes).starts_with("is damaged"), "byte {offset}");
     }
-    for length in [0, 1, FOOTER_LENGTH - 1, FOOTER_LENGTH, sound.len() / 2, sound.len() - 1] {
-        assert!(wrong("cut", &sound[..length]).starts_with("is not whole"), "{length} bytes");
+    for length in [0, 1, FOOTER_LENGTH - 1, FOOTER_LENGTH, intact.len() / 2, intact.len() - 1] {
+        assert!(check_error("cut", &intact[..length]).starts_with("is not whole"), "{length} bytes");
     }
-    assert!(wrong("middle", &[&sound[..1000], &sound[2000..]].concat()).starts_with("is damaged"));
-    assert!(wrong("longer", &[b"x", &sound[..]].concat()).starts_with("is damaged"));
+    assert!(check_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is damaged"));
+    assert!(check_error("longer", &[b"x", &intact[..]].concat()).starts_with("is damaged"));
 }
 
 #[test]
-fn another_version_and_another_machine_are_named() {
-    let version = wrong("version", &seal(Vec::new(), "9.9.9", &machine()));
+fn mismatch_error_names_the_version_or_platform() {
+    let version = check_error("version", &seal(Vec::new(), "9.9.9", &machine()));
     assert_eq!(version, format!("is rmq 9.9.9, and this program is rmq {VERSION}"));
-    let other = wrong("machine", &seal(Vec::new(), VERSION, "riscv64-linux"));
+    let other = check_error("machine", &seal(Vec::new(), VERSION, "riscv64-linux"));
     assert_eq!(other, format!("is made for riscv64-linux, and this machine is {}", machine()));
 }

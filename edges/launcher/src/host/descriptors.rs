@@ -1,4 +1,4 @@
-//! What stands behind the numbers that the guest has for streams, files and folders.
+//! The guest's file descriptors: standard streams, preopens, files and directories.
 
 use std::fs::{self, File, Metadata};
 use std::io::{self, IsTerminal as _, Read as _, Write as _};
@@ -9,95 +9,92 @@ use wasi::{Errno, Filetype};
 use super::errno;
 use rmq::sys::closed::{Stream, is_closed};
 
-/// The numbers below are the standard streams.
-const FIRST: usize = 3;
-/// No call needs as many at once.
-const MOST: usize = 64;
+/// Lower descriptors are the standard streams.
+const FIRST_PREOPEN: usize = 3;
+/// No command opens this many files at once.
+const MAX_OPEN_FILES: usize = 64;
 
-/// What the guest has opened.
+/// The resource that a file descriptor refers to.
 pub(super) enum Descriptor {
     Stdin,
     Stdout,
     Stderr,
-    /// A path that the call names: to the guest a folder, behind which lies the path.
-    Opened,
+    /// A path from the command line. The guest sees it as a preopened directory, even if it is a file.
+    Preopen,
     File(File),
-    Folder(Vec<(String, Filetype)>),
+    Directory(Vec<(String, Filetype)>),
 }
 
-/// The table of descriptors, by number.
+/// The file descriptor table: the standard streams, then the preopens, then the open files and directories.
 pub(super) struct Descriptors {
-    opened: usize,
-    others: Vec<Option<Descriptor>>,
+    preopen_count: usize,
+    files: Vec<Option<Descriptor>>,
 }
 
 impl Descriptors {
-    /// Makes the table for so many paths that the call names.
-    pub(super) fn new(opened: usize) -> Self {
-        Self { opened, others: Vec::new() }
+    pub(super) fn new(preopen_count: usize) -> Self {
+        Self { preopen_count, files: Vec::new() }
     }
 
-    /// Returns the number in the view, if the descriptor is a path that the call names.
-    pub(super) fn opened(&self, number: u32) -> Result<usize, Errno> {
-        let opened = (number as usize).checked_sub(FIRST).filter(|opened| *opened < self.opened);
-        opened.ok_or(wasi::ERRNO_BADF)
+    /// Returns the index in the view of a preopen's descriptor.
+    pub(super) fn preopen_index(&self, fd: u32) -> Result<usize, Errno> {
+        let index = (fd as usize).checked_sub(FIRST_PREOPEN).filter(|index| *index < self.preopen_count);
+        index.ok_or(wasi::ERRNO_BADF)
     }
 
-    /// Does something with a descriptor.
-    pub(super) fn with<T>(&self, number: u32, act: impl FnOnce(&Descriptor) -> Result<T, Errno>) -> Result<T, Errno> {
-        match number {
+    /// Calls `action` with the descriptor `fd`.
+    pub(super) fn with<T>(&self, fd: u32, action: impl FnOnce(&Descriptor) -> Result<T, Errno>) -> Result<T, Errno> {
+        match fd {
             0 if is_closed(Stream::Stdin) => Err(wasi::ERRNO_BADF),
             1 if is_closed(Stream::Stdout) => Err(wasi::ERRNO_BADF),
-            0 => act(&Descriptor::Stdin),
-            1 => act(&Descriptor::Stdout),
-            2 => act(&Descriptor::Stderr),
-            _ => match self.opened(number) {
-                Ok(_) => act(&Descriptor::Opened),
-                Err(_) => act(self
-                    .other(number)
-                    .and_then(|place| self.others.get(place)?.as_ref())
-                    .ok_or(wasi::ERRNO_BADF)?),
+            0 => action(&Descriptor::Stdin),
+            1 => action(&Descriptor::Stdout),
+            2 => action(&Descriptor::Stderr),
+            _ => match self.preopen_index(fd) {
+                Ok(_) => action(&Descriptor::Preopen),
+                Err(_) => action(
+                    self.file_index(fd).and_then(|index| self.files.get(index)?.as_ref()).ok_or(wasi::ERRNO_BADF)?,
+                ),
             },
         }
     }
 
-    /// Adds a descriptor and returns its number.
+    /// Stores a descriptor in the lowest free slot, and returns its number.
     pub(super) fn add(&mut self, descriptor: Descriptor) -> Result<u32, Errno> {
-        let free = self.others.iter().position(Option::is_none).unwrap_or(self.others.len());
-        if free >= MOST {
+        let free = self.files.iter().position(Option::is_none).unwrap_or(self.files.len());
+        if free >= MAX_OPEN_FILES {
             return Err(wasi::ERRNO_MFILE);
         }
-        self.others.resize_with(self.others.len().max(free + 1), || None);
-        if let Some(place) = self.others.get_mut(free) {
-            *place = Some(descriptor);
+        self.files.resize_with(self.files.len().max(free + 1), || None);
+        if let Some(slot) = self.files.get_mut(free) {
+            *slot = Some(descriptor);
         }
-        u32::try_from(FIRST + self.opened + free).map_err(|_| wasi::ERRNO_MFILE)
+        u32::try_from(FIRST_PREOPEN + self.preopen_count + free).map_err(|_| wasi::ERRNO_MFILE)
     }
 
-    /// Closes a file or a folder; streams and named paths stay.
-    pub(super) fn close(&mut self, number: u32) -> Result<(), Errno> {
-        let place = self.other(number).and_then(|place| self.others.get_mut(place)).and_then(Option::take);
-        place.map(drop).ok_or(wasi::ERRNO_BADF)
+    /// Closes a file or directory. Standard streams and preopens cannot be closed.
+    pub(super) fn close(&mut self, fd: u32) -> Result<(), Errno> {
+        let descriptor = self.file_index(fd).and_then(|index| self.files.get_mut(index)).and_then(Option::take);
+        descriptor.map(drop).ok_or(wasi::ERRNO_BADF)
     }
 
-    fn other(&self, number: u32) -> Option<usize> {
-        (number as usize).checked_sub(FIRST + self.opened)
+    fn file_index(&self, fd: u32) -> Option<usize> {
+        (fd as usize).checked_sub(FIRST_PREOPEN + self.preopen_count)
     }
 }
 
 impl Descriptor {
-    /// Reads into a place.
-    pub(super) fn read(&self, place: &mut [u8]) -> Result<usize, Errno> {
+    pub(super) fn read(&self, buffer: &mut [u8]) -> Result<usize, Errno> {
         let read = match self {
-            Self::Stdin => io::stdin().lock().read(place),
-            Self::File(file) => (&mut &*file).read(place),
-            Self::Opened | Self::Folder(_) => return Err(wasi::ERRNO_ISDIR),
+            Self::Stdin => io::stdin().lock().read(buffer),
+            Self::File(file) => (&mut &*file).read(buffer),
+            Self::Preopen | Self::Directory(_) => return Err(wasi::ERRNO_ISDIR),
             Self::Stdout | Self::Stderr => return Err(wasi::ERRNO_BADF),
         };
-        read.map_err(|error| errno::of(&error))
+        read.map_err(|error| errno::from_io_error(&error))
     }
 
-    /// Writes all of it, and lets nothing lie about.
+    /// Writes all bytes without buffering them.
     pub(super) fn write(&self, bytes: &[u8]) -> Result<(), Errno> {
         let written = match self {
             Self::Stdout => {
@@ -106,43 +103,45 @@ impl Descriptor {
             }
             Self::Stderr => io::stderr().lock().write_all(bytes),
             Self::File(file) => (&mut &*file).write_all(bytes),
-            Self::Opened | Self::Folder(_) => return Err(wasi::ERRNO_ISDIR),
+            Self::Preopen | Self::Directory(_) => return Err(wasi::ERRNO_ISDIR),
             Self::Stdin => return Err(wasi::ERRNO_BADF),
         };
-        written.map_err(|error| errno::of(&error))
+        written.map_err(|error| errno::from_io_error(&error))
     }
 
-    /// Returns the kind; a terminal is a character device that cannot be sought in.
+    /// Returns the WASI file type. WASI represents a terminal as a character device that is not seekable.
     pub(super) fn kind(&self) -> Filetype {
         let is_terminal = match self {
             Self::Stdin => io::stdin().is_terminal(),
             Self::Stdout => io::stdout().is_terminal(),
             Self::Stderr => io::stderr().is_terminal(),
-            Self::Opened | Self::Folder(_) => return wasi::FILETYPE_DIRECTORY,
+            Self::Preopen | Self::Directory(_) => return wasi::FILETYPE_DIRECTORY,
             Self::File(file) => return file.metadata().map_or(wasi::FILETYPE_UNKNOWN, |metadata| kind(&metadata)),
         };
         if is_terminal { wasi::FILETYPE_CHARACTER_DEVICE } else { wasi::FILETYPE_UNKNOWN }
     }
 
-    /// Returns the kind and the size.
+    /// Returns the file type and size.
     pub(super) fn stat(&self) -> Result<(Filetype, u64), Errno> {
         match self {
-            Self::File(file) => file.metadata().map(|metadata| stat(&metadata)).map_err(|error| errno::of(&error)),
+            Self::File(file) => {
+                file.metadata().map(|metadata| stat(&metadata)).map_err(|error| errno::from_io_error(&error))
+            }
             _ => Ok((self.kind(), 0)),
         }
     }
 }
 
-/// Returns the kind and the size that the guest is told.
+/// Returns the file type and size, the only metadata that the guest sees.
 pub(super) fn stat(metadata: &Metadata) -> (Filetype, u64) {
     (kind(metadata), metadata.len())
 }
 
 fn kind(metadata: &Metadata) -> Filetype {
-    kind_of(metadata.file_type())
+    to_wasi_filetype(metadata.file_type())
 }
 
-fn kind_of(kind: fs::FileType) -> Filetype {
+fn to_wasi_filetype(kind: fs::FileType) -> Filetype {
     match kind {
         kind if kind.is_dir() => wasi::FILETYPE_DIRECTORY,
         kind if kind.is_file() => wasi::FILETYPE_REGULAR_FILE,
@@ -151,10 +150,10 @@ fn kind_of(kind: fs::FileType) -> Filetype {
     }
 }
 
-/// Reads the names in a folder that the guest may see, all at once, so that writing into it does not change the list.
-pub(super) fn list(folder: &Path, is_seen: impl Fn(&str) -> bool) -> io::Result<Vec<(String, Filetype)>> {
-    let names = fs::read_dir(folder)?.filter_map(Result::ok);
-    let names =
-        names.filter_map(|entry| Some((entry.file_name().into_string().ok()?, kind_of(entry.file_type().ok()?))));
-    Ok(names.filter(|(name, _)| is_seen(name)).collect())
+/// Returns a snapshot of the visible entries of a directory, so that later writes do not change the listing.
+pub(super) fn list(directory: &Path, is_visible: impl Fn(&str) -> bool) -> io::Result<Vec<(String, Filetype)>> {
+    let names = fs::read_dir(directory)?.filter_map(Result::ok);
+    let names = names
+        .filter_map(|entry| Some((entry.file_name().into_string().ok()?, to_wasi_filetype(entry.file_type().ok()?))));
+    Ok(names.filter(|(name, _)| is_visible(name)).collect())
 }

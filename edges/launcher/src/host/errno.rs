@@ -1,14 +1,14 @@
-//! The failures of the machine in the numbers of WASI.
+//! Maps host I/O errors to WASI error numbers.
 
 use std::io::{Error, ErrorKind};
 
 use wasi::Errno;
 
-/// Links that lead in a circle: the failure has no kind yet, and Windows follows links in its own way.
-const LOOP: i32 = if cfg!(target_os = "linux") { 40 } else { 62 };
+/// A symlink loop, which has no stable `ErrorKind`. The values are for Linux and macOS; Windows has no equivalent.
+const ELOOP: i32 = if cfg!(target_os = "linux") { 40 } else { 62 };
 
-/// Returns the number for what went wrong; the guest has the words.
-pub(crate) fn of(error: &Error) -> Errno {
+/// Returns the WASI error number. The guest formats the message.
+pub(crate) fn from_io_error(error: &Error) -> Errno {
     match error.kind() {
         ErrorKind::NotFound => wasi::ERRNO_NOENT,
         ErrorKind::PermissionDenied => wasi::ERRNO_ACCES,
@@ -28,7 +28,7 @@ pub(crate) fn of(error: &Error) -> Errno {
         ErrorKind::ResourceBusy => wasi::ERRNO_BUSY,
         ErrorKind::ExecutableFileBusy => wasi::ERRNO_TXTBSY,
         ErrorKind::OutOfMemory => wasi::ERRNO_NOMEM,
-        _ if error.raw_os_error() == Some(LOOP) => wasi::ERRNO_LOOP,
+        _ if error.raw_os_error() == Some(ELOOP) => wasi::ERRNO_LOOP,
         _ => wasi::ERRNO_IO,
     }
 }

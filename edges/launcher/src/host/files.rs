@@ -1,4 +1,4 @@
-//! Files and folders, as far as the call names them.
+//! File system operations, restricted to the paths on the command line.
 
 use std::fs::{self, OpenOptions};
 use std::path::Path;
@@ -8,18 +8,18 @@ use wasi::{Errno, Filetype};
 use super::Host;
 use super::descriptors::{self, Descriptor};
 use super::errno;
-use crate::view::{Opened, Target};
-use crate::words::Use;
+use crate::args::Permission;
+use crate::view::{Preopen, Target};
 use rmq::sys::place;
 
-/// How a path is to be opened.
+/// The `oflags` and rights that the guest passes to `path_open`.
 #[derive(Clone, Copy)]
-pub(super) struct Opening {
+pub(super) struct OpenFlags {
     pub(super) flags: u32,
     pub(super) rights: u64,
 }
 
-impl Opening {
+impl OpenFlags {
     fn has(self, flag: wasi::Oflags) -> bool {
         self.flags & u32::from(flag) != 0
     }
@@ -38,80 +38,90 @@ impl Opening {
 }
 
 impl Host {
-    /// Returns what the call says about a path of the guest, and where it leads.
-    fn find(&self, folder: u32, path: &[u8]) -> Result<(&Opened, Target<'_>), Errno> {
-        let opened = self.view.get(self.descriptors.opened(folder)?).ok_or(wasi::ERRNO_BADF)?;
-        Ok((opened, opened.resolve(path)?))
+    /// Returns the preopen `dir_fd`, and the host path that a guest path relative to it refers to.
+    fn resolve(&self, dir_fd: u32, path: &[u8]) -> Result<(&Preopen, Target<'_>), Errno> {
+        let preopen = self.view.get(self.descriptors.preopen_index(dir_fd)?).ok_or(wasi::ERRNO_BADF)?;
+        Ok((preopen, preopen.resolve(path)?))
     }
 
-    /// Opens a file, or a folder that the call fills.
-    pub(super) fn open(&self, folder: u32, path: &[u8], opening: Opening) -> Result<Descriptor, Errno> {
-        let (opened, target) = self.find(folder, path)?;
-        if opening.has(wasi::OFLAGS_DIRECTORY) {
+    /// Opens a file or lists a directory, if the permissions of the preopen allow it.
+    pub(super) fn open(&self, dir_fd: u32, path: &[u8], open_flags: OpenFlags) -> Result<Descriptor, Errno> {
+        let (preopen, target) = self.resolve(dir_fd, path)?;
+        if open_flags.has(wasi::OFLAGS_DIRECTORY) {
             return match target {
-                Target::Named(folder) if opened.may(Use::Filled) => descriptors::list(folder, |_| true),
-                Target::Named(folder) if opened.may(Use::Beside) => descriptors::list(folder, place::is_part),
-                Target::Named(folder) if opened.may(Use::Searched) => descriptors::list(folder, |_| true),
-                Target::Below(folder) => descriptors::list(&folder, |_| true),
+                Target::Root(directory) if preopen.allows(Permission::WriteDirectory) => {
+                    descriptors::list(directory, |_| true)
+                }
+                Target::Root(directory) if preopen.allows(Permission::TempFiles) => {
+                    descriptors::list(directory, place::is_part)
+                }
+                Target::Root(directory) if preopen.allows(Permission::ReadTree) => {
+                    descriptors::list(directory, |_| true)
+                }
+                Target::Descendant(directory) => descriptors::list(&directory, |_| true),
                 _ => return Err(wasi::ERRNO_NOTCAPABLE),
             }
-            .map(Descriptor::Folder)
-            .map_err(|error| errno::of(&error));
+            .map(Descriptor::Directory)
+            .map_err(|error| errno::from_io_error(&error));
         }
         let file = match target {
-            Target::Named(_) if !opened.may(if opening.writes() { Use::Written } else { Use::Read }) => {
+            Target::Root(_)
+                if !preopen.allows(if open_flags.writes() { Permission::Write } else { Permission::Read }) =>
+            {
                 return Err(wasi::ERRNO_NOTCAPABLE);
             }
-            Target::Named(path) => opening.options().open(path),
-            Target::Below(_) if opening.writes() => return Err(wasi::ERRNO_NOTCAPABLE),
-            Target::Inside(path) if is_link(&path) && !opening.has(wasi::OFLAGS_EXCL) => return Err(wasi::ERRNO_LOOP),
-            Target::Inside(path) | Target::Below(path) => opening.options().open(path),
+            Target::Root(path) => open_flags.options().open(path),
+            Target::Descendant(_) if open_flags.writes() => return Err(wasi::ERRNO_NOTCAPABLE),
+            Target::Child(path) if is_link(&path) && !open_flags.has(wasi::OFLAGS_EXCL) => {
+                return Err(wasi::ERRNO_LOOP);
+            }
+            Target::Child(path) | Target::Descendant(path) => open_flags.options().open(path),
         };
-        file.map(Descriptor::File).map_err(|error| errno::of(&error))
+        file.map(Descriptor::File).map_err(|error| errno::from_io_error(&error))
     }
 
-    /// Returns the kind and the size of what lies at a path.
-    pub(super) fn stat(&self, folder: u32, path: &[u8], follows: bool) -> Result<(Filetype, u64), Errno> {
-        let metadata = match self.find(folder, path)?.1 {
-            Target::Named(path) if follows => fs::metadata(path),
-            Target::Named(path) => fs::symlink_metadata(path),
-            // A link is never followed out of the folder.
-            Target::Inside(path) | Target::Below(path) => fs::symlink_metadata(path),
+    /// Returns the file type and size of a path.
+    pub(super) fn stat(&self, dir_fd: u32, path: &[u8], follow_symlinks: bool) -> Result<(Filetype, u64), Errno> {
+        let metadata = match self.resolve(dir_fd, path)?.1 {
+            Target::Root(path) if follow_symlinks => fs::metadata(path),
+            Target::Root(path) => fs::symlink_metadata(path),
+            // Never follow a symlink out of the directory.
+            Target::Child(path) | Target::Descendant(path) => fs::symlink_metadata(path),
         };
-        metadata.map(|metadata| descriptors::stat(&metadata)).map_err(|error| errno::of(&error))
+        metadata.map(|metadata| descriptors::stat(&metadata)).map_err(|error| errno::from_io_error(&error))
     }
 
-    /// Makes the folder that the call fills, with those above it: the guest sees none of them.
-    pub(super) fn make_folder(&self, folder: u32, path: &[u8]) -> Result<(), Errno> {
-        match self.find(folder, path)? {
-            (opened, Target::Named(path)) if opened.may(Use::Filled) => {
+    /// Creates the output directory with its parents, which the guest cannot see.
+    pub(super) fn create_directory(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
+        match self.resolve(dir_fd, path)? {
+            (preopen, Target::Root(path)) if preopen.allows(Permission::WriteDirectory) => {
                 if fs::symlink_metadata(path).is_ok() {
                     return Err(wasi::ERRNO_EXIST);
                 }
-                fs::create_dir_all(path).map_err(|error| errno::of(&error))
+                fs::create_dir_all(path).map_err(|error| errno::from_io_error(&error))
             }
             _ => Err(wasi::ERRNO_NOTCAPABLE),
         }
     }
 
-    /// Removes a file from a folder that the call fills, or a part.
-    pub(super) fn remove_file(&self, folder: u32, path: &[u8]) -> Result<(), Errno> {
-        match self.find(folder, path)?.1 {
-            Target::Inside(path) => fs::remove_file(path).map_err(|error| errno::of(&error)),
-            Target::Named(_) | Target::Below(_) => Err(wasi::ERRNO_NOTCAPABLE),
+    /// Removes a file in the output directory, or a temporary file.
+    pub(super) fn remove_file(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
+        match self.resolve(dir_fd, path)?.1 {
+            Target::Child(path) => fs::remove_file(path).map_err(|error| errno::from_io_error(&error)),
+            Target::Root(_) | Target::Descendant(_) => Err(wasi::ERRNO_NOTCAPABLE),
         }
     }
 
-    /// Renames a file in folders that the call fills, or puts a part into the place of a file that it writes.
+    /// Renames a file within the output directory, or replaces an output file with a temporary file.
     pub(super) fn rename(&self, from: (u32, &[u8]), to: (u32, &[u8])) -> Result<(), Errno> {
-        let renamed = match (self.find(from.0, from.1)?.1, self.find(to.0, to.1)?) {
-            (Target::Inside(from), (_, Target::Inside(to))) => fs::rename(from, to),
-            (Target::Inside(from), (opened, Target::Named(to))) if opened.may(Use::Written) => {
+        let renamed = match (self.resolve(from.0, from.1)?.1, self.resolve(to.0, to.1)?) {
+            (Target::Child(from), (_, Target::Child(to))) => fs::rename(from, to),
+            (Target::Child(from), (preopen, Target::Root(to))) if preopen.allows(Permission::Write) => {
                 place::replace(&from, to)
             }
             _ => return Err(wasi::ERRNO_NOTCAPABLE),
         };
-        renamed.map_err(|error| errno::of(&error))
+        renamed.map_err(|error| errno::from_io_error(&error))
     }
 }
 

@@ -1,46 +1,42 @@
-//! The memory of the guest, to which its pointers lead or do not.
+//! Bounds-checked access to the guest's linear memory.
 
 use wasi::Errno;
 
-/// The bytes of the guest.
+/// The guest's linear memory. An out-of-bounds access returns `EFAULT`.
 pub(super) struct Memory<'a>(pub(super) &'a mut [u8]);
 
-/// A list of places in the memory, as the guest lays it down.
-const PLACE: u32 = 8;
+/// The size of a WASI `iovec`: a 32-bit pointer and a 32-bit length.
+const IOVEC_BYTES: u32 = 8;
 
 impl Memory<'_> {
-    /// Returns so many bytes.
-    pub(super) fn bytes(&self, at: u32, length: u32) -> Result<&[u8], Errno> {
-        let (at, length) = (at as usize, length as usize);
-        self.0.get(at..).and_then(|rest| rest.get(..length)).ok_or(wasi::ERRNO_FAULT)
+    pub(super) fn bytes(&self, offset: u32, length: u32) -> Result<&[u8], Errno> {
+        let (offset, length) = (offset as usize, length as usize);
+        self.0.get(offset..).and_then(|rest| rest.get(..length)).ok_or(wasi::ERRNO_FAULT)
     }
 
-    /// Returns so many bytes to be written.
-    pub(super) fn bytes_mut(&mut self, at: u32, length: u32) -> Result<&mut [u8], Errno> {
-        let (at, length) = (at as usize, length as usize);
-        self.0.get_mut(at..).and_then(|rest| rest.get_mut(..length)).ok_or(wasi::ERRNO_FAULT)
+    pub(super) fn bytes_mut(&mut self, offset: u32, length: u32) -> Result<&mut [u8], Errno> {
+        let (offset, length) = (offset as usize, length as usize);
+        self.0.get_mut(offset..).and_then(|rest| rest.get_mut(..length)).ok_or(wasi::ERRNO_FAULT)
     }
 
-    /// Writes bytes.
-    pub(super) fn put(&mut self, at: u32, bytes: &[u8]) -> Result<(), Errno> {
+    pub(super) fn write(&mut self, offset: u32, bytes: &[u8]) -> Result<(), Errno> {
         let length = u32::try_from(bytes.len()).map_err(|_| wasi::ERRNO_FAULT)?;
-        self.bytes_mut(at, length)?.copy_from_slice(bytes);
+        self.bytes_mut(offset, length)?.copy_from_slice(bytes);
         Ok(())
     }
 
-    /// Writes a length or a number.
-    pub(super) fn put_u32(&mut self, at: u32, number: u32) -> Result<(), Errno> {
-        self.put(at, &number.to_le_bytes())
+    pub(super) fn write_u32(&mut self, offset: u32, number: u32) -> Result<(), Errno> {
+        self.write(offset, &number.to_le_bytes())
     }
 
-    /// Reads the places to read from or to write to: pairs of a pointer and a length.
-    pub(super) fn places(&self, at: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
-        let list = self.bytes(at, count.checked_mul(PLACE).ok_or(wasi::ERRNO_INVAL)?)?;
-        let (places, _) = list.as_chunks::<{ PLACE as usize }>();
+    /// Reads an array of `iovec`s as pairs of pointer and length.
+    pub(super) fn iovecs(&self, offset: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
+        let list = self.bytes(offset, count.checked_mul(IOVEC_BYTES).ok_or(wasi::ERRNO_INVAL)?)?;
+        let (iovecs, _) = list.as_chunks::<{ IOVEC_BYTES as usize }>();
         let pair = |[a, b, c, d, e, f, g, h]: &[u8; 8]| {
             (u32::from_le_bytes([*a, *b, *c, *d]), u32::from_le_bytes([*e, *f, *g, *h]))
         };
-        Ok(places.iter().map(pair).collect())
+        Ok(iovecs.iter().map(pair).collect())
     }
 }
 
@@ -49,18 +45,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_pointer_leads_out_of_the_memory() {
+    fn out_of_bounds_pointers_are_rejected() {
         let mut bytes = vec![7; 16];
         let mut memory = Memory(&mut bytes);
-        for (at, length) in [(0, 17), (16, 1), (17, 0), (u32::MAX, 1), (1, u32::MAX), (u32::MAX, u32::MAX)] {
-            assert_eq!(memory.bytes(at, length).err(), Some(wasi::ERRNO_FAULT), "{at} {length}");
-            assert_eq!(memory.bytes_mut(at, length).err(), Some(wasi::ERRNO_FAULT), "{at} {length}");
+        for (offset, length) in [(0, 17), (16, 1), (17, 0), (u32::MAX, 1), (1, u32::MAX), (u32::MAX, u32::MAX)] {
+            assert_eq!(memory.bytes(offset, length).err(), Some(wasi::ERRNO_FAULT), "{offset} {length}");
+            assert_eq!(memory.bytes_mut(offset, length).err(), Some(wasi::ERRNO_FAULT), "{offset} {length}");
         }
-        assert_eq!(memory.put_u32(13, 0), Err(wasi::ERRNO_FAULT));
-        assert_eq!(memory.places(0, 3), Err(wasi::ERRNO_FAULT));
-        assert_eq!(memory.places(0, u32::MAX), Err(wasi::ERRNO_INVAL));
+        assert_eq!(memory.write_u32(13, 0), Err(wasi::ERRNO_FAULT));
+        assert_eq!(memory.iovecs(0, 3), Err(wasi::ERRNO_FAULT));
+        assert_eq!(memory.iovecs(0, u32::MAX), Err(wasi::ERRNO_INVAL));
         assert_eq!(memory.bytes(16, 0), Ok(&[][..]));
-        assert_eq!(memory.put_u32(12, 1), Ok(()));
-        assert_eq!(memory.places(8, 1), Ok(vec![(0x0707_0707, 1)]));
+        assert_eq!(memory.write_u32(12, 1), Ok(()));
+        assert_eq!(memory.iovecs(8, 1), Ok(vec![(0x0707_0707, 1)]));
     }
 }

@@ -1,6 +1,6 @@
-//! The functions of WASI preview 1 that the guest is given: those that `rmq` uses, and no more.
+//! The host side of WASI preview 1, limited to the functions that `rmq` uses.
 //!
-//! There is no clock, no socket and no process among them. A guest that wants another function is not started.
+//! There are no clock, socket or process functions. A guest that imports any other function fails to instantiate.
 
 mod descriptors;
 pub(crate) mod errno;
@@ -13,13 +13,13 @@ use std::fmt;
 use wasmtime::{Engine, Linker, Module, Store, Trap};
 
 use crate::Call;
+use crate::args;
+use crate::error::{LaunchError, one_line};
 use crate::limits::{self, Limits, OutOfMemory};
-use crate::refusal::{Refusal, one_line};
 use crate::view::View;
-use crate::words;
 use descriptors::Descriptors;
 
-/// What the functions work on.
+/// The state that the WASI functions share.
 struct Host {
     call: Call,
     view: View,
@@ -28,7 +28,7 @@ struct Host {
     memory: Option<wasmtime::Memory>,
 }
 
-/// The guest ends with this code.
+/// The error with which `proc_exit` unwinds the guest. It holds the exit code.
 #[derive(Debug)]
 struct Exit(u32);
 
@@ -44,30 +44,31 @@ impl std::error::Error for Exit {}
 ///
 /// # Errors
 ///
-/// It does not start, breaks a limit, or breaks down.
-pub fn run(engine: &Engine, module: &Module, call: &Call, limits: Limits) -> Result<u8, Refusal> {
-    let view = View::of(words::named(call))?;
+/// The guest fails to start, exceeds a limit, or traps.
+pub fn run(engine: &Engine, module: &Module, call: &Call, limits: Limits) -> Result<u8, LaunchError> {
+    let view = View::new(args::path_args(call))?;
     let descriptors = Descriptors::new(view.count());
     let host = Host { call: call.clone(), view, descriptors, limits, memory: None };
     let mut store = Store::new(engine, host);
     store.limiter(|host| &mut host.limits);
     store.set_epoch_deadline(1);
     let mut linker = Linker::new(engine);
-    functions::define(&mut linker).map_err(|error| Refusal::of_engine(&error))?;
-    let instance = linker.instantiate(&mut store, module).map_err(|error| Refusal::of_engine(&error))?;
+    functions::define(&mut linker).map_err(|error| LaunchError::from_engine(&error))?;
+    let instance = linker.instantiate(&mut store, module).map_err(|error| LaunchError::from_engine(&error))?;
     store.data_mut().memory = instance.get_memory(&mut store, "memory");
-    let start = instance.get_typed_func::<(), ()>(&mut store, "_start").map_err(|error| Refusal::of_engine(&error))?;
-    limits::watch(engine, limits.seconds);
+    let start =
+        instance.get_typed_func::<(), ()>(&mut store, "_start").map_err(|error| LaunchError::from_engine(&error))?;
+    limits::enforce_cpu_limit(engine, limits.seconds);
     match start.call(&mut store, ()) {
         Ok(()) => Ok(0),
-        Err(error) => end(&error, limits),
+        Err(error) => exit_code(&error, limits),
     }
 }
 
-/// Returns the exit code, if that is how the guest has ended.
-fn end(error: &wasmtime::Error, limits: Limits) -> Result<u8, Refusal> {
+/// Returns the exit code if the guest called `proc_exit`, and otherwise describes the trap.
+fn exit_code(error: &wasmtime::Error, limits: Limits) -> Result<u8, LaunchError> {
     if let Some(Exit(code)) = error.downcast_ref() {
-        return Ok(u8::try_from(*code).unwrap_or(Refusal::EXIT_CODE));
+        return Ok(u8::try_from(*code).unwrap_or(LaunchError::EXIT_CODE));
     }
     let message = match error.downcast_ref() {
         _ if error.is::<OutOfMemory>() => {
@@ -80,5 +81,5 @@ fn end(error: &wasmtime::Error, limits: Limits) -> Result<u8, Refusal> {
         Some(Trap::StackOverflow) => "the input is nested deeper than the sandbox allows".to_owned(),
         _ => format!("the program has broken down, which is a fault of it: {}", one_line(error)),
     };
-    Err(Refusal::new(format!("{message}; use the native `rmq`")))
+    Err(LaunchError::new(format!("{message}; use the native `rmq`")))
 }

@@ -1,4 +1,4 @@
-//! The calls, one file each: what is asked for, and what is returned.
+//! The exported calls. Each module defines the request, the response and the handler of one call.
 
 #[cfg(feature = "later")]
 pub(crate) mod later;

@@ -26,7 +26,7 @@ impl<'a> Pod<'a> {
         Self {
             namespace: server.namespace(),
             labels: server.labels(),
-            container: server.part.container.as_ref(),
+            container: server.component.container.as_ref(),
             is_on_host_network: server.workload.is_on_host_network,
         }
     }
@@ -142,11 +142,12 @@ impl Policies {
         let client = Pod { namespace: to.namespace, labels, container: None, is_on_host_network: false };
         match self.egress(&client, Peer::Pod(to), port).and(self.dns(&client)) {
             Decision::Denied(policy) => {
-                let is_near = |other: &&Policy| other.identity.namespace == policy.namespace;
+                let is_same_namespace = |other: &&Policy| other.identity.namespace == policy.namespace;
                 let may_allow = |other: &Policy| {
                     !is_empty(&other.selector) && other.egress.as_ref().is_some_and(|rules| !rules.is_empty())
                 };
-                let is_certain = self.spend(self.all.len()) && !self.all.iter().filter(is_near).any(may_allow);
+                let is_certain =
+                    self.spend(self.all.len()) && !self.all.iter().filter(is_same_namespace).any(may_allow);
                 if is_certain { Decision::Denied(policy) } else { Decision::Unknown(policy) }
             }
             decision => decision,
@@ -238,23 +239,24 @@ impl Policies {
 
     /// Matches a `namespaceSelector`; without one, a peer must be in the namespace of the policy.
     fn namespace(&self, selector: Option<&Selector>, request: &Request<'_>) -> Match {
-        let own = request.subject.namespace;
+        let own_namespace = request.subject.namespace;
         let name = match request.peer {
-            Peer::Pod(pod) => pod.namespace.or(own),
+            Peer::Pod(pod) => pod.namespace.or(own_namespace),
             Peer::Dns => Some("kube-system"),
-            _ => own,
+            _ => own_namespace,
         };
         match (selector, request.peer) {
             (Some(selector), _) if is_empty(selector) => Match::Yes,
             (None, Peer::OtherNamespace) => Match::No,
-            (None, Peer::Dns) => (own == name).into(),
-            (None, _) => (own.is_none() || own == name).into(),
+            (None, Peer::Dns) => (own_namespace == name).into(),
+            (None, _) => (own_namespace.is_none() || own_namespace == name).into(),
             (Some(selector), Peer::OtherNamespace) => {
                 let is_own = |expression: &Expression| {
-                    let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own);
+                    let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own_namespace);
                     expression.key == NAMESPACE_NAME && expression.operator == "In" && has_only_own
                 };
-                let names_own = own.is_some() && selector.labels.get(NAMESPACE_NAME).map(String::as_str) == own;
+                let names_own =
+                    own_namespace.is_some() && selector.labels.get(NAMESPACE_NAME).map(String::as_str) == own_namespace;
                 if names_own || selector.expressions.iter().any(is_own) { Match::No } else { Match::Some }
             }
             (Some(selector), _) => name.map_or(Match::Maybe, |name| self.namespace_matches(selector, name)),
@@ -315,11 +317,12 @@ fn is_empty(selector: &Selector) -> bool {
 }
 
 fn cost(selector: &Selector) -> usize {
-    1 + selector.labels.len() + selector.expressions.iter().map(|one| 1 + one.values.len()).sum::<usize>()
+    1 + selector.labels.len() + selector.expressions.iter().map(|expression| 1 + expression.values.len()).sum::<usize>()
 }
 
 fn describe(peer: &RulePeer) -> AllowedSource {
-    let text = |selector: &Option<Selector>| selector.as_ref().filter(|one| !is_empty(one)).map(selector_text);
+    let text =
+        |selector: &Option<Selector>| selector.as_ref().filter(|selector| !is_empty(selector)).map(selector_text);
     match peer {
         RulePeer::IpBlock { cidr, except } => AllowedSource::Cidr { cidr: cidr.clone(), except: except.clone() },
         RulePeer::Pods { namespaces, pods } => AllowedSource::Pods { namespaces: text(namespaces), pods: text(pods) },

@@ -19,7 +19,7 @@ pub(super) struct Policies {
     by_label: BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>>,
     /// The labels of the Namespace objects in the manifests.
     namespaces: BTreeMap<String, Labels>,
-    /// The comparisons that are left. Once they are used up every decision is unknown, which bounds the time.
+    /// The remaining number of comparisons. At zero every decision is unknown, which bounds the running time.
     budget: Cell<usize>,
 }
 
@@ -99,9 +99,9 @@ impl Policies {
     fn candidates(&self, namespace: Option<&str>, labels: &Labels) -> impl Iterator<Item = &Policy> {
         let keys = labels.iter().map(label_key).chain([String::new()]);
         let lists = keys.filter_map(|key| self.by_label.get(&key)).flat_map(move |by_namespace| {
-            let own = namespace.map(|name| [by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None)]);
+            let matching = namespace.map(|name| [by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None)]);
             let any = namespace.is_none().then(|| by_namespace.values());
-            own.into_iter().flatten().flatten().chain(any.into_iter().flatten())
+            matching.into_iter().flatten().flatten().chain(any.into_iter().flatten())
         });
         lists.flatten().filter_map(|index| self.all.get(*index))
     }
@@ -111,17 +111,17 @@ fn label_key((key, value): (&String, &String)) -> String {
     format!("{key}={value}")
 }
 
-/// Files each policy under the label that the fewest other policies require.
+/// Indexes each policy by the label that the fewest other policies require.
 fn index(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for key in policies.iter().flat_map(|policy| &policy.selector.labels).map(label_key) {
         *counts.entry(key).or_default() += 1;
     }
     let mut index: BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> = BTreeMap::new();
-    for (number, policy) in policies.iter().enumerate() {
+    for (position, policy) in policies.iter().enumerate() {
         let rarest = policy.selector.labels.iter().map(label_key).min_by_key(|key| counts.get(key).copied());
         let by_namespace = index.entry(rarest.unwrap_or_default()).or_default();
-        by_namespace.entry(policy.identity.namespace.clone()).or_default().push(number);
+        by_namespace.entry(policy.identity.namespace.clone()).or_default().push(position);
     }
     index
 }

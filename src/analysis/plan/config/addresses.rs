@@ -16,7 +16,7 @@ fn list(addresses: &str) -> BTreeSet<&str> {
 }
 
 /// Returns true if the host of an address is a Service in the manifests, or a Pod of one.
-fn is_own(side: &Side<'_>, address: &str) -> bool {
+fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
     let host = address.split(':').next().unwrap_or(address);
     host.split('.').take(2).any(|name| side.has("Service", name))
 }
@@ -42,10 +42,10 @@ pub(in crate::analysis::plan) fn name_servers(sides: &Comparison<'_>, values: &[
         return verdict;
     }
     let (old, new) = (list(old), list(new));
-    let drops_foreign = old.difference(&new).any(|address| !is_own(sides.old, address));
-    let adds_foreign = new.difference(&old).any(|address| !is_own(sides.new, address));
-    match (drops_foreign, adds_foreign) {
-        _ if old.is_disjoint(&new) && (drops_foreign || adds_foreign || new.is_empty()) => harmful(
+    let drops_external = old.difference(&new).any(|address| !is_in_manifests(sides.old, address));
+    let adds_external = new.difference(&old).any(|address| !is_in_manifests(sides.new, address));
+    match (drops_external, adds_external) {
+        _ if old.is_disjoint(&new) && (drops_external || adds_external || new.is_empty()) => harmful(
             Severity::Stop,
             say!("Every name server address changes: clients of the old name servers lose these brokers"),
         ),
@@ -78,7 +78,7 @@ pub(super) fn controllers(sides: &Comparison<'_>, old: &str, new: &str) -> Verdi
         .into();
     }
     harmless_if(
-        new.difference(&old).all(|address| is_own(sides.new, address)),
+        new.difference(&old).all(|address| is_in_manifests(sides.new, address)),
         "the list still names this cluster's controllers",
     )
 }

@@ -54,7 +54,7 @@ impl Setting<'_> {
 }
 
 pub(super) fn verdict(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Verdict {
-    let of_role = match role {
+    let role_verdict = match role {
         Role::Broker => store(context, setting)
             .or_else(|| timer_messages(context, setting))
             .or_else(|| replication(context, setting))
@@ -62,7 +62,7 @@ pub(super) fn verdict(context: &Context<'_>, role: Role, setting: &Setting<'_>) 
         Role::Proxy => proxy(setting),
         _ => None,
     };
-    of_role.or_else(|| network(context, role, setting)).unwrap_or_else(|| tuning(context, setting))
+    role_verdict.or_else(|| network(context, role, setting)).unwrap_or_else(|| tuning(context, setting))
 }
 
 /// Keys that determine how long messages are kept, and in which format.
@@ -150,8 +150,8 @@ fn timer_messages(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdic
 /// Returns the new timer settings of the first broker.
 fn timer(context: &Context<'_>) -> Option<Timer> {
     let new = &context.pair.new;
-    let file = *new.part(Role::Broker)?.likely_files().first()?;
-    Some(Timer::new(|key| new.side.found.setting(file, key)?.parse().ok()))
+    let file = *new.component(Role::Broker)?.likely_files().first()?;
+    Some(Timer::new(|key| new.side.inventory.setting(file, key)?.parse().ok()))
 }
 
 /// Keys that determine which group a broker belongs to, and when it acknowledges a message.
@@ -257,9 +257,9 @@ fn clients(context: &Context<'_>, setting: &Setting<'_>) -> Option<Verdict> {
 
 fn max_message_size(setting: &Setting<'_>) -> Verdict {
     /// Each sending thread allocates a direct buffer of this size: `MessageExtEncoder`.
-    const LARGEST_SAFE: u64 = 8 << 20;
+    const MAX_SAFE_BYTES: u64 = 8 << 20;
     match setting.numbers() {
-        Some([old, new]) if new > old.max(LARGEST_SAFE) => {
+        Some([old, new]) if new > old.max(MAX_SAFE_BYTES) => {
             unknown(say!("each sending thread holds a buffer of this size in direct memory"))
         }
         _ => setting.if_lowered(Severity::Clients, |_, new| say!("Messages larger than {} bytes are rejected", new)),
@@ -296,7 +296,7 @@ fn network(context: &Context<'_>, role: Role, setting: &Setting<'_>) -> Option<V
         // `rmq` derives it from `listenPort`.
         ("haListenPort", _) => {
             let [old, new] = [&context.pair.old, &context.pair.new]
-                .map(|view| view.side.found.setting(*view.part(role)?.likely_files().first()?, "listenPort"));
+                .map(|view| view.side.inventory.setting(*view.component(role)?.likely_files().first()?, "listenPort"));
             covered_if(context.pair.is_rendered() && old != new)
         }
         // The clients of a proxy's other port are not affected.

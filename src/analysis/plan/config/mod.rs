@@ -37,9 +37,9 @@ const PRINTABLE: [&str; 8] = [
     "storeType",
 ];
 
-/// The files that one Pod's server reads before and after the change. `None` stands for RocketMQ's defaults.
+/// The files that one Pod's server reads before and after the change. `None` means RocketMQ's defaults.
 pub(super) struct FilePair<'a> {
-    parts: [&'a Part; 2],
+    components: [&'a Part; 2],
     files: [Option<&'a ConfigText>; 2],
 }
 
@@ -55,28 +55,32 @@ pub(super) fn file_pairs<'a>(pair: &Pair<'a>, transition: &mut Transition<'_>) -
     record_renamed(pair, transition);
     let [before, after] = pair.workloads()?;
     let (mut pairs, mut compared) = (Vec::new(), Vec::new());
-    for new in pair.new.parts().filter(|part| file_kind(part.role).is_some()) {
-        let old = pair.old.part(new.role)?;
-        if [old, new].iter().any(|part| part.config != Config::None && part.likely_files().is_empty()) {
+    for new in pair.new.components().filter(|component| file_kind(component.role).is_some()) {
+        let old = pair.old.component(new.role)?;
+        if [old, new].iter().any(|component| component.config != Config::None && component.likely_files().is_empty()) {
             return None;
         }
-        let [one, other] = [old, new].map(Part::likely_files);
+        let [old_files, new_files] = [old, new].map(Part::likely_files);
         // A single file serves every Pod. Otherwise each Pod has its own, in the order of the ordinals.
-        let count = if one.len() > 1 && other.len() > 1 {
-            one.len().min(other.len())
+        let count = if old_files.len() > 1 && new_files.len() > 1 {
+            old_files.len().min(new_files.len())
         } else {
-            one.len().max(other.len()).max(1)
+            old_files.len().max(new_files.len()).max(1)
         };
         let pods = usize::try_from(before.pods().min(after.pods())).unwrap_or(usize::MAX);
-        let is_per_pod = [old, new].iter().all(|part| !matches!(part.config, Config::Unknown(_))) || pair.is_rendered();
-        if !is_per_pod && one.len() != other.len() {
+        let is_per_pod =
+            [old, new].iter().all(|component| !matches!(component.config, Config::Unknown(_))) || pair.is_rendered();
+        if !is_per_pod && old_files.len() != new_files.len() {
             return None;
         }
         for index in 0..if is_per_pod { count.min(pods.max(1)) } else { count } {
-            let file = |view: &View<'a>, ids: &[FileId]| view.side.found.file(*ids.get(index).or(ids.first())?);
-            pairs.push(FilePair { parts: [old, new], files: [file(&pair.old, one), file(&pair.new, other)] });
+            let file = |view: &View<'a>, ids: &[FileId]| view.side.inventory.file(*ids.get(index).or(ids.first())?);
+            pairs.push(FilePair {
+                components: [old, new],
+                files: [file(&pair.old, old_files), file(&pair.new, new_files)],
+            });
         }
-        compared.push([one, other]);
+        compared.push([old_files, new_files]);
     }
     for [old, new] in compared {
         transition.retired.extend(old);
@@ -101,7 +105,7 @@ fn record_renamed(pair: &Pair<'_>, transition: &mut Transition<'_>) {
     let Some([before, after]) = pair.workloads() else { return };
     for [old, new] in mounted_maps(pair).into_iter().filter(|[old, new]| old != new) {
         if let (Some(old), Some(new)) =
-            (pair.old.side.found.config_map(before, old), pair.new.side.found.config_map(after, new))
+            (pair.old.side.inventory.config_map(before, old), pair.new.side.inventory.config_map(after, new))
         {
             transition.renamed.insert(new.place.document, old.place.document);
         }
@@ -126,7 +130,7 @@ fn file_kind(role: Role) -> Option<ConfigFile> {
 /// Returns the verdict on every key that differs between the old and new files.
 pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(String, Verdict)> {
     let (mut verdicts, mut seen) = (Vec::new(), BTreeSet::new());
-    for FilePair { parts, files } in pairs {
+    for FilePair { components, files } in pairs {
         let [old, new] = files.map(|file| file.map(|file| &file.text.value));
         if old == new {
             continue;
@@ -139,25 +143,30 @@ pub(super) fn settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(St
         }
         written.retain(|_, [old, new]| old != new);
         // Keys with nested values, and all keys of a malformed file, are not listed.
-        let [one, other] = [old, new].map(|text| {
+        let [old_json, new_json] = [old, new].map(|text| {
             text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
         });
-        if [&one, &other].contains(&&Some(None)) || (written.is_empty() && one != other) {
+        if [&old_json, &new_json].contains(&&Some(None)) || (written.is_empty() && old_json != new_json) {
             verdicts.push((String::new(), unknown(say!("a config file cannot be compared key by key"))));
         }
         for (key, values) in written {
             if seen.insert(format!("{key} {values:?}")) {
-                verdicts.push(setting(context, *parts, &key, values));
+                verdicts.push(setting(context, *components, &key, values));
             }
         }
     }
     verdicts
 }
 
-fn setting(context: &Context<'_>, parts: [&Part; 2], key: &str, [old, new]: [Option<String>; 2]) -> (String, Verdict) {
-    let [_, part] = parts;
-    let lookup = |table: Table| table.key(file_kind(part.role)?, key);
-    let tables = parts.map(|part| part.image().and_then(Image::version).map(for_version));
+fn setting(
+    context: &Context<'_>,
+    components: [&Part; 2],
+    key: &str,
+    [old, new]: [Option<String>; 2],
+) -> (String, Verdict) {
+    let [_, component] = components;
+    let lookup = |table: Table| table.key(file_kind(component.role)?, key);
+    let tables = components.map(|component| component.image().and_then(Image::version).map(for_version));
     let [before, after] = tables
         .map(|table| table.and_then(TableMatch::table).map_or_else(|| Table::all().filter_map(lookup).last(), lookup));
     let default =
@@ -174,12 +183,12 @@ fn setting(context: &Context<'_>, parts: [&Part; 2], key: &str, [old, new]: [Opt
     // A line without a value may be a part of a password that was wrapped.
     let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
     let text = describe(if has_value || after.or(before).is_some() { key } else { MASK }, old, new);
-    let is_official = parts.iter().all(|part| part.image().is_some_and(Image::is_official));
+    let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
     let is_ignored = is_official
         && before.or(after).is_none()
         && tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
     let [old, new] = &values;
-    let is_template = parts.iter().any(|part| matches!(part.config, Config::Unknown(_)));
+    let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
     let verdict = match () {
         () if is_template && values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@'])) => {
             unknown(say!("a script fills in this value"))
@@ -192,7 +201,7 @@ fn setting(context: &Context<'_>, parts: [&Part; 2], key: &str, [old, new]: [Opt
         () if context.pair.is_rendered() && (before.is_none() || after.is_none()) && before.or(after).is_some() => {
             Verdict::Harmless("only one of the two RocketMQ versions has the key")
         }
-        () => keys::verdict(context, part.role, &Setting { key, values }),
+        () => keys::verdict(context, component.role, &Setting { key, values }),
     };
     (text, verdict)
 }
@@ -208,12 +217,13 @@ pub(super) fn file(
         return vec![(change.text(), verdict)];
     }
     let [old, new] = [&pair.old, &pair.new].map(|view| {
-        let (map, found) = view.side.found.config_map_at(&view.object.place)?;
-        Some(FileId { map, entry: found.entries.iter().position(|entry| entry.key == name)? })
+        let (map, config_map) = view.side.inventory.config_map_at(&view.object.place)?;
+        Some(FileId { map, entry: config_map.entries.iter().position(|entry| entry.key == name)? })
     });
-    // A file whose readers exist on one side only comes or goes with them.
+    // A file whose readers exist on only one side is added or removed with them.
     let is_unpaired = |view: &View<'_>, other: &View<'_>, id| {
-        let mut readers = view.side.found.readers(id).filter_map(|part| view.side.found.workload(part)).peekable();
+        let mut readers =
+            view.side.inventory.readers(id).filter_map(|component| view.side.inventory.workload(component)).peekable();
         readers.peek().is_some() && readers.all(|reader| other.side.counterpart(&reader.identity).is_none())
     };
     let verdict = match (old, new) {
@@ -252,10 +262,10 @@ fn is_coordinator_script(pair: &Pair<'_>, name: &str) -> bool {
 /// Returns true if the new Pods that mount a ConfigMap need a script of the coordinator.
 fn is_needed(pair: &Pair<'_>, script: &str) -> bool {
     let side = pair.new.side;
-    side.found.mounting(&pair.new.object.identity).any(|workload| {
+    side.inventory.mounting(&pair.new.object.identity).any(|workload| {
         let has_coordinator =
             side.objects.get(workload.place.document).is_some_and(|object| object.json.contains("coordinator.sh"));
-        let version = side.part(workload, Role::Broker).and_then(|part| part.image()?.version());
+        let version = side.component(workload, Role::Broker).and_then(|component| component.image()?.version());
         has_coordinator && (script == "coordinator.sh" || version.is_none_or(Version::replicas_miss_positions))
     })
 }

@@ -1,7 +1,7 @@
 //! Assesses a changed list of Raft peers.
 //!
 //! DLedger has no membership change: each peer counts votes against the list that it read at startup. During a rollout,
-//! old and new peers therefore disagree about the quorum. The page of RMQ401 has what `cargo xtask e2e change` observed.
+//! old and new peers therefore disagree about the quorum. RMQ401's docs list what `cargo xtask e2e change` observed.
 
 use super::addresses::domain_change;
 use crate::analysis::plan::verdict::{Verdict, harmful, unknown};

@@ -21,7 +21,7 @@ pub(super) fn assess(budget: &View<'_>) -> Verdict {
     };
     let is_tolerated = |workload: &&Workload| match budget.side.analysis.group(workload, &workload.pod_name(0)) {
         Some((_, group)) => allowed <= group.size().saturating_sub(group.quorum),
-        None if budget.side.part(workload, Role::Broker).is_some() => false,
+        None if budget.side.component(workload, Role::Broker).is_some() => false,
         None => allowed <= (workload.count().saturating_sub(1)) / 2,
     };
     match allowed {
@@ -44,7 +44,7 @@ pub(super) fn assess(budget: &View<'_>) -> Verdict {
 pub(super) fn unhealthy_pods(budget: &View<'_>) -> Verdict {
     let selector = json::selector(budget.value.at("spec.selector"));
     let brokers = selected(budget.side, budget.object, &selector)
-        .filter(|workload| budget.side.part(workload, Role::Broker).is_some())
+        .filter(|workload| budget.side.component(workload, Role::Broker).is_some())
         .fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
     match budget.value.text("spec.unhealthyPodEvictionPolicy") {
         None | Some("IfHealthyBudget") => Verdict::Harmless("evictions only become stricter"),

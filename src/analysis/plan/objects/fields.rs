@@ -30,7 +30,7 @@ fn verdict(pair: &Pair<'_>, kind: &str, path: &[&str], change: &Change<'_>, tran
         {
             monitoring_change()
         }
-        (_, ["metadata", rest @ ..]) => metadata::of_object(pair, rest),
+        (_, ["metadata", rest @ ..]) => metadata::object_verdict(pair, rest),
         _ if lifecycle::is_monitoring(&pair.new) => monitoring_change(),
         _ if pair.old.workload().is_some() => unknown(say!("the new Pods are not recognised as RocketMQ servers")),
         ("Service", ["spec", rest @ ..]) => service::changed(pair, rest, change, transition),

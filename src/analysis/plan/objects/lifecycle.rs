@@ -26,7 +26,7 @@ pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
         "Service" => service::added(new),
         "Ingress" if new.is_auxiliary() => service::exposed(),
         _ if new.is_auxiliary() => Verdict::Harmless("no message passes through this component"),
-        "Job" if new.component() == Some("topics") => {
+        "Job" if new.component_label() == Some("topics") => {
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
         }
         "PodDisruptionBudget" => budget::assess(new),
@@ -45,7 +45,7 @@ pub(super) fn added(sides: &Comparison<'_>, new: &View<'_>) -> Verdict {
                 unknown(say!("an existing PVC stays bound to its current volume"))
             }
         }
-        "Certificate" if new.component().is_some() => {
+        "Certificate" if new.component_label().is_some() => {
             harmless_if(!sides.old.references().objects.contains(&secret_of(new)), "only new Pods use it")
         }
         _ => UNKNOWN,
@@ -61,7 +61,7 @@ pub(super) fn network_policy(sides: &Comparison<'_>) -> Verdict {
     let (old, new) = (&sides.old.analysis, &sides.new.analysis);
     let is_open = |access: &Access| {
         let before = old.access.iter().find(|before| before.position == access.position);
-        !access.is_unsure && before.is_some_and(|before| before.verdict == access.verdict)
+        !access.is_uncertain && before.is_some_and(|before| before.verdict == access.verdict)
     };
     if new.blocked.is_empty() && !new.access.is_empty() && new.access.iter().all(is_open) {
         Verdict::Harmless("the policies allow every connection that clients and servers need")

@@ -36,7 +36,7 @@ const DEPLOYMENT_CONTROLS: [&str; 6] = [
 ];
 
 /// Kinds whose labels and annotations Kubernetes does not act on.
-const PLAIN_KINDS: [&str; 10] = [
+const INERT_METADATA_KINDS: [&str; 10] = [
     "ConfigMap",
     "DaemonSet",
     "Deployment",
@@ -55,21 +55,21 @@ fn is_descriptive(key: &str) -> bool {
 }
 
 /// Assesses a path below the `metadata` of an object.
-pub(in crate::analysis::plan) fn of_object(pair: &Pair<'_>, path: &[&str]) -> Verdict {
+pub(in crate::analysis::plan) fn object_verdict(pair: &Pair<'_>, path: &[&str]) -> Verdict {
     let kind = pair.new.kind();
-    let is_plain = PLAIN_KINDS.contains(&kind);
+    let is_inert = INERT_METADATA_KINDS.contains(&kind);
     match path {
         // Admission, policies and injection select namespaces and nodes by their labels.
         ["labels", key] if matches!(kind, "Namespace" | "Node") => {
             harmless_if(key.starts_with("app.kubernetes.io/"), "it only describes the object")
         }
-        ["labels", key] if kind == "Pod" => of_pod(pair, &["labels", key]),
+        ["labels", key] if kind == "Pod" => pod_verdict(pair, &["labels", key]),
         ["labels", key] => harmless_if(
-            is_plain || !key.contains("kubernetes.io/") || is_descriptive(key),
+            is_inert || !key.contains("kubernetes.io/") || is_descriptive(key),
             "it only describes the object",
         ),
         ["annotations", key] if is_descriptive(key) => Verdict::Harmless("it only describes the object"),
-        ["annotations", key] if is_plain && !DEPLOYMENT_CONTROLS.iter().any(|prefix| key.contains(prefix)) => {
+        ["annotations", key] if is_inert && !DEPLOYMENT_CONTROLS.iter().any(|prefix| key.contains(prefix)) => {
             Verdict::Harmless("Kubernetes does not act on annotations of this kind")
         }
         ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
@@ -80,7 +80,7 @@ pub(in crate::analysis::plan) fn of_object(pair: &Pair<'_>, path: &[&str]) -> Ve
 }
 
 /// Assesses a path below the `metadata` of a Pod template.
-pub(in crate::analysis::plan) fn of_pod(pair: &Pair<'_>, path: &[&str]) -> Verdict {
+pub(in crate::analysis::plan) fn pod_verdict(pair: &Pair<'_>, path: &[&str]) -> Verdict {
     let is_selected =
         |key: &str| [pair.old.side, pair.new.side].iter().any(|side| side.references().selector_keys.contains(key));
     match path {

@@ -106,7 +106,7 @@ fn create(
     if let Some(effect) = invalid(None, &view, node_ports) {
         return ledger.add(Rank::Direct, &label, effect);
     }
-    // The workloads that mount it report their restart.
+    // The workloads that mount the agent's ConfigMap report their own restart.
     if agent::is_config_map(&view.value) && !is_unlisted {
         return ledger.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
     }

@@ -65,7 +65,7 @@ pub(super) fn added(view: &View<'_>) -> Verdict {
 }
 
 fn service<'a>(view: &View<'a>) -> Option<&'a Service> {
-    view.side.found.service_at(&view.object.place)
+    view.side.inventory.service_at(&view.object.place)
 }
 
 pub(super) fn exposed() -> Verdict {

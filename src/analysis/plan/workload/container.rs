@@ -17,7 +17,7 @@ const LARGE_REQUEST: [(&str, u64); 3] =
     [("cpu", 16_000), ("memory", (64 << 30) * 1000), ("ephemeral-storage", (64 << 30) * 1000)];
 
 /// Requests that no common node can satisfy, in thousandths: 256 CPUs and 4 TiB.
-const LARGEST_NODE: [(&str, u64); 2] = [("cpu", 256_000), ("memory", (4 << 40) * 1000)];
+const MAX_NODE_CAPACITY: [(&str, u64); 2] = [("cpu", 256_000), ("memory", (4 << 40) * 1000)];
 
 /// Below this CPU limit, in thousandths, a JVM may not start before its probes fail.
 const MIN_CPU_LIMIT: u64 = 250;
@@ -33,10 +33,9 @@ pub(super) struct Container<'a> {
 /// Assesses a path below the container `name` in `list`.
 pub(super) fn verdict(context: &Context<'_>, [list, name]: [&str; 2], path: &[&str], change: &Change<'_>) -> Verdict {
     let pair = context.pair;
-    let server = pair
-        .new
-        .parts()
-        .find(|part| list == "containers" && part.container.as_ref().is_some_and(|own| own.name == name));
+    let server = pair.new.components().find(|component| {
+        list == "containers" && component.container.as_ref().is_some_and(|container| container.name == name)
+    });
     let container = Container { old: find(&pair.old, list, name), new: find(&pair.new, list, name), server };
     let is_rendered = pair.is_rendered();
     match path {
@@ -96,8 +95,8 @@ fn find<'a>(view: &'a View<'_>, list: &str, name: &str) -> &'a Value {
 
 /// Prometheus and the metrics Service find the port by its name, so it must match the server's configuration.
 fn metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
-    let Some(part) = container.server.filter(|_| context.has_known_config) else { return UNKNOWN };
-    let setting = |key| context.pair.new.side.found.setting(*part.likely_files().first()?, key);
+    let Some(component) = container.server.filter(|_| context.has_known_config) else { return UNKNOWN };
+    let setting = |key| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key);
     let configured =
         setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
     let declared =
@@ -132,7 +131,7 @@ fn resources(
 ) -> Verdict {
     let [old, new] = change.amounts();
     let known = context.pair.old.side.status.allocatable.get(resource).copied();
-    let largest = known.or_else(|| LARGEST_NODE.iter().find(|(name, _)| *name == resource).map(|(_, most)| *most));
+    let largest = known.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
     // A request defaults to the limit.
     let is_request = bound == "requests" || container.new.at("resources.requests").field(resource).is_null();
     if is_request && new.zip(largest).is_some_and(|(new, largest)| new > largest) {
@@ -141,13 +140,15 @@ fn resources(
             say!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
         );
     }
-    let is_large = LARGE_REQUEST.iter().any(|(name, most)| *name == resource && new > Some(*most));
+    let is_large = LARGE_REQUEST.iter().any(|(name, max)| *name == resource && new > Some(*max));
     if is_request && is_large && known.is_none() && new > old {
         return unknown(say!("only large nodes can satisfy this request"));
     }
     let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
-    let has_known_heap =
-        container.server.and_then(|part| part.container.as_ref()).is_some_and(|own| own.memory.jvm.is_some());
+    let has_known_heap = container
+        .server
+        .and_then(|component| component.container.as_ref())
+        .is_some_and(|container| container.memory.jvm.is_some());
     match (bound, resource) {
         _ if new.is_none() && !change.is_removal() => UNKNOWN,
         ("requests", "cpu" | "memory" | "ephemeral-storage") => {
@@ -165,8 +166,8 @@ fn resources(
 }
 
 fn environment(context: &Context<'_>, container: &Container<'_>, name: &str) -> Verdict {
-    let variables =
-        [container.old, container.new].map(|own| own.items("env").iter().rfind(|variable| variable.at("name") == name));
+    let variables = [container.old, container.new]
+        .map(|container| container.items("env").iter().rfind(|variable| variable.at("name") == name));
     if variables.iter().flatten().any(|variable| !variable.at("valueFrom").is_null()) {
         return UNKNOWN;
     }
@@ -188,7 +189,7 @@ fn environment(context: &Context<'_>, container: &Container<'_>, name: &str) -> 
             let key = if name == "CLUSTER_NAME" { "rocketMQClusterName" } else { "remotingListenPort" };
             let configured = container
                 .server
-                .and_then(|part| context.pair.new.side.found.setting(*part.likely_files().first()?, key));
+                .and_then(|component| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key));
             covered_if(configured.is_some() && values.last() == Some(&configured))
         }
         _ => UNKNOWN,
@@ -196,11 +197,13 @@ fn environment(context: &Context<'_>, container: &Container<'_>, name: &str) -> 
 }
 
 fn probe(context: &Context<'_>, container: &Container<'_>, probe: &str, path: &[&str], change: &Change<'_>) -> Verdict {
-    let exists_on_both = [container.old, container.new].iter().all(|own| own.at(probe).is_object());
+    let exists_on_both = [container.old, container.new].iter().all(|container| container.at(probe).is_object());
     match path {
         ["tcpSocket", "port"] if exists_on_both => {
-            let listeners =
-                container.server.and_then(|part| context.pair.new.side.found.listens(part, 0)).unwrap_or_default();
+            let listeners = container
+                .server
+                .and_then(|component| context.pair.new.side.inventory.listens(component, 0))
+                .unwrap_or_default();
             harmless_if(listeners.iter().any(|(_, port)| change.new == *port), "the server listens on the probed port")
         }
         ["initialDelaySeconds" | "periodSeconds" | "timeoutSeconds" | "failureThreshold"] if exists_on_both => {

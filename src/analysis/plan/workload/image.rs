@@ -15,13 +15,14 @@ use crate::diagnostic::say;
 use crate::rocketmq::{Version, keys};
 
 pub(super) fn verdict(context: &Context<'_>, container: &Container<'_>) -> Verdict {
-    let [Some(old), Some(new)] = [container.old, container.new].map(|own| own.text("image").map(Image::of)) else {
+    let [Some(old), Some(new)] = [container.old, container.new].map(|spec| spec.text("image").map(Image::of)) else {
         return UNKNOWN;
     };
     let pair = context.pair;
     let Some(server) = container.server else {
         // A helper container that runs the server's image follows it.
-        let is_shared = |view: &View<'_>, image: &Image| view.parts().any(|part| part.image() == Some(image));
+        let is_shared =
+            |view: &View<'_>, image: &Image| view.components().any(|component| component.image() == Some(image));
         return covered_if(is_shared(&pair.old, &old) && is_shared(&pair.new, &new));
     };
     if !is_same_repository(&old, &new) || variant(&old) != variant(&new) {

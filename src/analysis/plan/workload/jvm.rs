@@ -25,17 +25,19 @@ pub(super) fn option(
         java_size(&argument, name).filter(|_| ["", "k", "m", "g", "t"].contains(&unit.as_str()))
     };
     let [old, new] = values.each_ref().map(size);
-    let has_known_heap =
-        container.server.and_then(|part| part.container.as_ref()).is_some_and(|own| own.memory.jvm.is_some());
+    let has_known_heap = container
+        .server
+        .and_then(|component| component.container.as_ref())
+        .is_some_and(|container| container.memory.jvm.is_some());
     let is_added_or_removed = values.contains(&None);
     match name {
         "-Xms" => {
             let heap = container
                 .server
-                .and_then(|part| part.container.as_ref()?.memory.jvm.as_ref())
+                .and_then(|component| component.container.as_ref()?.memory.jvm.as_ref())
                 .map(|jvm| jvm.heap.value);
             harmless_if(
-                new.zip(heap).is_some_and(|(initial, most)| initial <= most),
+                new.zip(heap).is_some_and(|(initial, max)| initial <= max),
                 "the initial heap fits into the maximum",
             )
         }

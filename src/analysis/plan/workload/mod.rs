@@ -70,7 +70,7 @@ fn assess_workload<'a>(pair: &Pair<'a>, transition: &mut Transition<'a>, ledger:
     let rejection = (!rejected.is_empty()).then(|| rejection::explain(pair, &rejected));
     if let Some(effect) = rejection.or_else(|| rejection::schema(Some(&pair.old), &pair.new)) {
         transition.rejected.insert(new.place.document);
-        // A ConfigMap that keeps its name is applied all the same, and the old Pods read it when they next start.
+        // A ConfigMap that keeps its name is still applied, and the old Pods read it when they next start.
         if config::is_updated_in_place(pair) {
             record(&label, deferred(settings), ledger);
         } else {
@@ -93,9 +93,9 @@ fn restart<'a>(
     let label = pair.new.object.label();
     // The changed keys say more than the checksum of their file.
     let is_checksum = |change: &Change<'_>| change.path().last().is_some_and(|key| metadata::is_checksum(key));
-    let shown = template.iter().filter(|change| settings.is_empty() || !is_checksum(change));
+    let listed = template.iter().filter(|change| settings.is_empty() || !is_checksum(change));
     let reasons: Vec<String> =
-        shown.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
+        listed.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
     let is_replaced = !template.is_empty() || (context.new.is_reloaded && !settings.is_empty());
     let strategy = Strategy::new(&pair.new.value, context.new.count());
     let is_restarted = is_replaced && strategy != Strategy::Manual;
@@ -170,7 +170,7 @@ fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let path = change.path();
     match path.as_slice() {
         ["apiVersion"] => metadata::api_version(pair),
-        ["metadata", rest @ ..] => metadata::of_object(pair, rest),
+        ["metadata", rest @ ..] => metadata::object_verdict(pair, rest),
         _ if pair.new.is_auxiliary() && context.new.operated.is_none() => auxiliary_change(),
         _ if !matches!(pair.new.kind(), "StatefulSet" | "Deployment" | "DaemonSet") => {
             unknown(say!("an operator decides what happens to the Pods"))

@@ -37,11 +37,11 @@ fn depends_on_nodes() -> Verdict {
 
 fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let (old, new) = (context.old, context.new);
-    let found = &context.pair.old.side.found;
-    let is_on_node =
-        context.pair.old.parts().any(|part| {
-            found.keeps_files(part) && matches!(found.store_of(part), Ok((PersistenceType::Local, Some(_))))
-        });
+    let inventory = &context.pair.old.side.inventory;
+    let is_on_node = context.pair.old.components().any(|component| {
+        inventory.keeps_files(component)
+            && matches!(inventory.store_of(component), Ok((PersistenceType::Local, Some(_))))
+    });
     if is_on_node && old.node.is_some() && old.node != new.node {
         return harmful(
             Severity::Unread,
@@ -56,7 +56,7 @@ fn node(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         };
     };
     let is_bound_elsewhere = old.node.is_none()
-        && (0..old.pods()).any(|ordinal| found.node_of(old, ordinal).is_some_and(|bound| bound != node));
+        && (0..old.pods()).any(|ordinal| inventory.node_of(old, ordinal).is_some_and(|bound| bound != node));
     if is_bound_elsewhere || (new.count() > 1 && new.keeps_apart(new)) {
         let message = say!(
             "The rollout stalls with a Pending Pod: its volume or its anti-affinity keeps it off the node `{}`",
@@ -73,9 +73,9 @@ pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
     if status.cordoned.is_empty() {
         return None;
     }
-    let found = &context.pair.new.side.found;
-    let is_pinned_there =
-        (0..new.pods()).any(|ordinal| found.node_of(new, ordinal).is_some_and(|node| status.cordoned.contains(node)));
+    let inventory = &context.pair.new.side.inventory;
+    let is_pinned_there = (0..new.pods())
+        .any(|ordinal| inventory.node_of(new, ordinal).is_some_and(|node| status.cordoned.contains(node)));
     let needed = if new.keeps_apart(new) { new.count() } else { 1 };
     if is_pinned_there || status.schedulable < needed {
         return Some(harmful(

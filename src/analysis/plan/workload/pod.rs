@@ -19,7 +19,7 @@ const COORDINATOR: [&str; 2] = ["coordinator", "rmq-coordinator"];
 pub(super) fn verdict(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let path = change.path();
     match pod_path(context.pair, &path) {
-        Some(["metadata", rest @ ..]) => metadata::of_pod(context.pair, rest),
+        Some(["metadata", rest @ ..]) => metadata::pod_verdict(context.pair, rest),
         Some(["spec", rest @ ..]) => {
             agent::pod(context.pair, rest, change).unwrap_or_else(|| spec(context, rest, change))
         }
@@ -39,7 +39,7 @@ fn spec(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
             coordinator(context, change)
         }
         ["initContainers", "credentials"] if is_rendered => covered_if(context.pair.sides.acl_switch().is_some()),
-        // It only refuses to start a broker whose name is in use. The key `namesrvAddr` carries the effect.
+        // `join` only blocks a broker whose name is in use. The change of `namesrvAddr` reports the effect.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
             Verdict::Covered
         }
@@ -174,10 +174,11 @@ pub(super) fn security_context(context: &Context<'_>, path: &[&str], change: &Ch
     let contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));
     match path {
         ["runAsUser" | "runAsNonRoot"]
-            if contexts().any(|own| own.at("runAsNonRoot") == true)
-                && contexts().all(|own| own.at("runAsUser").is_null()) =>
+            if contexts().any(|security| security.at("runAsNonRoot") == true)
+                && contexts().all(|security| security.at("runAsUser").is_null()) =>
         {
-            let is_official = context.pair.new.parts().all(|part| part.image().is_some_and(Image::is_official));
+            let is_official =
+                context.pair.new.components().all(|component| component.image().is_some_and(Image::is_official));
             if !is_official {
                 return unknown(say!("`runAsNonRoot` needs a numeric user, and only the image can provide one now"));
             }

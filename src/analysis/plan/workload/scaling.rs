@@ -20,16 +20,21 @@ pub(super) fn resized(context: &Context<'_>) -> Verdict {
         return grown(pair.sides, &pair.new, new, old.pods()..new.pods());
     }
     let deletes_claims = pair.new.value.at("spec.persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete";
-    let leaving =
-        Leaving { sides: pair.sides, view: &pair.old, workload: old, ordinals: new.pods()..old.pods(), deletes_claims };
-    match leaving.verdict() {
+    let removed = RemovedPods {
+        sides: pair.sides,
+        view: &pair.old,
+        workload: old,
+        ordinals: new.pods()..old.pods(),
+        deletes_claims,
+    };
+    match removed.verdict() {
         Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
             Severity::Stop,
             say!("These brokers are scaled to zero: they accept and deliver no messages until they return"),
         ),
         Some(verdict) => verdict,
         None => Effect::new(Severity::Small, say!("Pods are removed; their clients reconnect to the remaining ones"))
-            .with_changes(leaving.pods())
+            .with_changes(removed.pods())
             .into(),
     }
 }
@@ -42,7 +47,7 @@ pub(in crate::analysis::plan) fn added(sides: &Comparison<'_>, view: &View<'_>) 
 pub(in crate::analysis::plan) fn removed(sides: &Comparison<'_>, view: &View<'_>) -> Option<Verdict> {
     let workload = view.workload()?;
     let deletes_claims = view.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
-    Leaving { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.verdict()
+    RemovedPods { sides, view, workload, ordinals: 0..workload.pods(), deletes_claims }.verdict()
 }
 
 /// Returns true if a Pod of a side mounts the PVC.
@@ -92,7 +97,7 @@ fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals:
             ),
         );
     }
-    if view.part(Role::Broker).is_none() {
+    if view.component(Role::Broker).is_none() {
         return small(say!("Pods are added")).into();
     }
     let groups: Option<Vec<_>> =
@@ -111,7 +116,7 @@ fn grown(sides: &Comparison<'_>, view: &View<'_>, workload: &Workload, ordinals:
 }
 
 /// Pods that exist only on the old side.
-struct Leaving<'a> {
+struct RemovedPods<'a> {
     sides: &'a Comparison<'a>,
     view: &'a View<'a>,
     workload: &'a Workload,
@@ -119,7 +124,7 @@ struct Leaving<'a> {
     deletes_claims: bool,
 }
 
-impl Leaving<'_> {
+impl RemovedPods<'_> {
     fn pods(&self) -> Vec<String> {
         pods(self.workload, self.ordinals.clone(), '-', self.deletes_claims)
     }
@@ -130,11 +135,12 @@ impl Leaving<'_> {
 
     fn verdict(&self) -> Option<Verdict> {
         let is_last = |role| {
-            self.view.part(role).is_some() && self.sides.new.servers(role).all(|(workload, _)| workload.count() == 0)
+            self.view.component(role).is_some()
+                && self.sides.new.servers(role).all(|(workload, _)| workload.count() == 0)
         };
         let effect = match () {
             () if self.ordinals.is_empty() => return None,
-            () if self.view.part(Role::Broker).is_some() => return Some(self.brokers()),
+            () if self.view.component(Role::Broker).is_some() => return Some(self.brokers()),
             () if is_last(Role::NameServer) => {
                 self.effect(Severity::Stop, say!("No name server remains: clients cannot look up any broker"))
             }
@@ -142,7 +148,7 @@ impl Leaving<'_> {
                 Severity::Stop,
                 say!("No proxy remains: gRPC clients and other clients of the proxies can no longer send or receive"),
             ),
-            () if self.view.parts().any(|part| self.view.side.found.keeps_files(part)) => {
+            () if self.view.components().any(|component| self.view.side.inventory.keeps_files(component)) => {
                 return Some(self.controllers());
             }
             () => return None,
@@ -151,14 +157,14 @@ impl Leaving<'_> {
     }
 
     fn controllers(&self) -> Verdict {
-        if self.view.part(Role::Proxy).is_some() {
+        if self.view.component(Role::Proxy).is_some() {
             return unknown(say!("these proxies run a broker in the same process"));
         }
         // If the list of peers shrinks too, `config` reports the transition.
         let new = self.sides.new;
-        let mut parts =
-            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.found.parts_of(workload));
-        let peers = parts.find_map(|part| new.found.common_setting(part, "controllerDLegerPeers"));
+        let mut components =
+            self.sides.successor(self.workload).into_iter().flat_map(|workload| new.inventory.parts_of(workload));
+        let peers = components.find_map(|component| new.inventory.common_setting(component, "controllerDLegerPeers"));
         let peers =
             peers.and_then(|peers| u32::try_from(peers.split(';').count()).ok()).unwrap_or(self.workload.count());
         if self.ordinals.start > peers / 2 {
@@ -176,16 +182,16 @@ impl Leaving<'_> {
         let (old, new) = (&self.sides.old.analysis, &self.sides.new.analysis);
         let (mut worst, mut remaining): (Option<Effect>, _) = (None, BTreeMap::new());
         for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
-            let (left, is_master, quorum) = match old.group(self.workload, &pod) {
+            let (survivors, is_master, quorum) = match old.group(self.workload, &pod) {
                 Some((index, group)) => {
-                    let (left, kept) = *remaining.entry(index).or_insert_with(|| {
+                    let (survivors, kept) = *remaining.entry(index).or_insert_with(|| {
                         let mut kept = group.pods.iter().filter_map(|pod| new.counterpart(self.workload, pod));
                         let first = kept.next();
                         (first.into_iter().chain(kept).count(), first)
                     });
-                    (left, group.depends_on(&pod), kept.map_or(0, |group| group.quorum))
+                    (survivors, group.depends_on(&pod), kept.map_or(0, |group| group.quorum))
                 }
-                // Without a successor, all brokers of this workload leave.
+                // Without a successor, all brokers of this workload are removed.
                 None if self.ordinals.start == 0 => (0, false, 0),
                 None => {
                     return unknown(say!(
@@ -193,7 +199,7 @@ impl Leaving<'_> {
                     ));
                 }
             };
-            let (severity, message) = self.consequence(left, is_master, quorum);
+            let (severity, message) = self.consequence(survivors, is_master, quorum);
             if worst.as_ref().is_none_or(|worst| severity > worst.severity) {
                 worst = Some(self.effect(severity, message));
             }
@@ -204,9 +210,9 @@ impl Leaving<'_> {
         })
     }
 
-    /// `left` members of the group remain, of which `quorum` must run.
-    fn consequence(&self, left: usize, is_master: bool, quorum: u32) -> (Severity, Sentence) {
-        match left {
+    /// `survivors` brokers remain in the group, of which `quorum` must run.
+    fn consequence(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Sentence) {
+        match survivors {
             0 if self.deletes_claims => (
                 Severity::Loss,
                 say!("Messages are lost: the retention policy deletes the PVCs together with these brokers"),
@@ -224,7 +230,7 @@ impl Leaving<'_> {
                 Severity::Stop,
                 say!("The master is removed, and this mode has no failover: its group stops accepting messages"),
             ),
-            _ if u32::try_from(left).is_ok_and(|left| left < quorum) => {
+            _ if u32::try_from(survivors).is_ok_and(|survivors| survivors < quorum) => {
                 (Severity::Stop, say!("Too few brokers remain in the group to acknowledge a message"))
             }
             _ if self.deletes_claims => {

@@ -23,15 +23,21 @@ pub(in crate::analysis::plan) enum Store {
 
 pub(super) fn compare(pair: &Pair<'_>) -> Store {
     let (old, new) = (pair.old.side, pair.new.side);
-    let (Some([one, other]), Some([before, after])) = (pair.parts(Role::Broker), pair.workloads()) else {
-        return if pair.old.parts().any(|part| old.found.keeps_files(part)) { Store::Unknown } else { Store::None };
+    let (Some([old_component, new_component]), Some([before, after])) =
+        (pair.components(Role::Broker), pair.workloads())
+    else {
+        return if pair.old.components().any(|component| old.inventory.keeps_files(component)) {
+            Store::Unknown
+        } else {
+            Store::None
+        };
     };
     // Without Pods, no config file can be attributed to the workload.
     if before.count() == 0 || after.count() == 0 {
         return Store::Unknown;
     }
     let lost = |message, help| Effect::new(Severity::Loss, message).help(help);
-    match (entries(&old.found, old.sources, one), entries(&new.found, new.sources, other)) {
+    match (entries(&old.inventory, old.sources, old_component), entries(&new.inventory, new.sources, new_component)) {
         (Ok(before), Ok(after)) if ELECTING.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
             let message =
                 say!("Messages are lost: brokers in the new replication mode do not read the store of the old one");
@@ -45,7 +51,8 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
     }
     let mut store = Store::Unknown;
     for pod in 0..before.pods().min(after.pods()) {
-        let (kept, used) = (old.found.kept_folders(one, pod), new.found.kept_folders(other, pod));
+        let (kept, used) =
+            (old.inventory.kept_folders(old_component, pod), new.inventory.kept_folders(new_component, pod));
         if kept.iter().any(|directory| !used.contains(directory)) {
             let message = if after.loss.is_some() && (before.loss.is_none() || used.is_empty()) {
                 say!("Messages are lost: the store is no longer on a persistent volume")
@@ -64,10 +71,10 @@ pub(super) fn compare(pair: &Pair<'_>) -> Store {
 /// Returns what a restart does to a store that is not persistent.
 pub(super) fn on_restart(context: &Context<'_>) -> Option<Verdict> {
     let reason = context.old.loss.clone().filter(|_| !matches!(context.store, Store::Moved(_)))?;
-    let (view, found) = (&context.pair.old, &context.pair.old.side.found);
-    let part = view.parts().find(|part| found.keeps_files(part))?;
-    let is_broker = !matches!(part.role, Role::Controller | Role::NameServer);
-    let effect = match found.store_of(part) {
+    let (view, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
+    let component = view.components().find(|component| inventory.keeps_files(component))?;
+    let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);
+    let effect = match inventory.store_of(component) {
         Err(_) => return Some(unknown(reason)),
         Ok((PersistenceType::HostPath, _)) => Effect::new(
             Severity::Unread,

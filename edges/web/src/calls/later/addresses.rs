@@ -7,7 +7,7 @@ use rmq::i18n::Language;
 use rmq::output::addresses;
 use serde::{Deserialize, Serialize};
 
-use super::tongue;
+use super::translator;
 use crate::request::Cluster;
 
 #[derive(Debug, Default, Deserialize)]
@@ -23,12 +23,9 @@ pub(crate) struct Request {
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Format {
-    /// For people.
     #[default]
     Table,
-    /// For spreadsheets.
     Csv,
-    /// For programs.
     Json,
     /// Commands to run on each node.
     Firewalld,
@@ -38,14 +35,14 @@ enum Format {
 pub(crate) struct Response {
     output: String,
     addresses: Vec<Address>,
-    /// What each of them is for.
+    /// The translated purpose of each address.
     purposes: Vec<String>,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.access(sources).map(|cluster| {
         let addresses = all(&cluster);
-        let translate = tongue(request.language).text;
+        let translate = translator(request.language).text;
         let purpose = |address: &Address| translate(address.purpose).unwrap_or_else(|| address.purpose.to_owned());
         let output = match request.format {
             Format::Table => addresses::table(&addresses, translate),

@@ -1,4 +1,4 @@
-//! What the words of the other calls may be.
+//! Lists the valid values for the enumerated fields of other requests.
 
 use rmq::clients::code;
 use rmq::clients::coredns::{Strategy, distribution};
@@ -21,17 +21,17 @@ pub(crate) struct Response {
     systems: &'static [&'static str],
 }
 
-/// A word and what people call it.
+/// A valid value and its display name.
 #[derive(Debug, Serialize)]
 struct Choice {
     word: &'static str,
     title: &'static str,
 }
 
-pub(crate) fn answer(_: Request, _: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(_: Request, _: &mut Sources) -> Report<Response> {
     let response = Response {
         strategies: Strategy::WORDS,
-        distributions: distribution::ALL.iter().map(|one| Choice { word: one.word, title: one.title }).collect(),
+        distributions: distribution::ALL.iter().map(|entry| Choice { word: entry.word, title: entry.title }).collect(),
         languages: code::ALL.iter().map(|language| language.word).collect(),
         positions: Position::WORDS,
         systems: Os::WORDS,

@@ -6,7 +6,7 @@ use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use serde::{Deserialize, Serialize};
 
-use super::word::Word;
+use super::keyword::Keyword;
 use crate::request::Cluster;
 
 #[derive(Debug, Deserialize)]
@@ -15,25 +15,25 @@ pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
     /// `--lang`.
-    language: Word<&'static Language>,
+    language: Keyword<&'static Language>,
     /// `--from`.
     from: Position,
 }
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    files: Vec<Program>,
+    files: Vec<SourceFile>,
 }
 
-/// One file of the program.
+/// One source file of the example client.
 #[derive(Debug, Serialize)]
-struct Program {
+struct SourceFile {
     name: &'static str,
     text: String,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
-    let file = |File { name, text }| Program { name, text };
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
+    let file = |File { name, text }| SourceFile { name, text };
     let cluster = request.cluster.connectivity(sources);
     let files = cluster.and_then(|cluster| code::program(&cluster, request.language.0, request.from));
     files.map(|files| Response { files: files.into_iter().map(file).collect() })

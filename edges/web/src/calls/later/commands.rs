@@ -1,4 +1,4 @@
-//! By which commands a cluster comes to Kubernetes.
+//! Returns the commands that install a cluster.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -19,7 +19,7 @@ pub(crate) struct Response {
     ways: Vec<Way>,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     pipeline::known(sources, &inputs, &release).map(|cluster| Response { ways: install_notes::ways(&cluster) })
 }

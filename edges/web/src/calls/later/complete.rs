@@ -1,4 +1,4 @@
-//! What may stand at a place.
+//! Autocompletion for the values editor.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -6,51 +6,52 @@ use rmq::values::editor::{self, Completion};
 use serde::Serialize;
 
 use super::Cursor;
-use crate::answer::Range;
-use crate::utf16::{Units, byte};
+use crate::response::Range;
+use crate::utf16::{Utf16Index, byte_offset};
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// What is replaced.
+    /// The range that a completion replaces.
     #[serde(flatten)]
     range: Range,
     items: Vec<Completion>,
 }
 
-pub(crate) fn answer(cursor: Cursor, _: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(cursor: Cursor, _: &mut Sources) -> Report<Response> {
     let Cursor { text, offset } = cursor;
-    let at = byte(&text, offset);
-    let (range, items) = editor::complete(&text, at).map_or((at..at, Vec::new()), |found| (found.range, found.items));
-    Report::done(Response { range: Units::of(&text).range(&range), items })
+    let at = byte_offset(&text, offset);
+    let (range, items) =
+        editor::complete(&text, at).map_or((at..at, Vec::new()), |completions| (completions.range, completions.items));
+    Report::done(Response { range: Utf16Index::new(&text).range(&range), items })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::answer::respond;
+    use crate::response::respond;
 
     #[test]
-    fn places_are_units_of_utf16_in_both_directions() {
+    fn request_and_response_use_utf16_offsets() {
         let before = "# 三台机器 🚀\n'🚀': 中\nbroker:\n  ";
         let start = before.encode_utf16().count();
-        for (behind, end, offered) in
+        for (typed, end, offered) in
             [("rep", start + 3, "replicas"), ("reps", start + 4, "replicas"), ("", start, "groups")]
         {
-            // The cursor stands behind three characters at most.
-            let offset = start + behind.len().min(3);
+            // The cursor is after at most three typed characters.
+            let offset = start + typed.len().min(3);
             let request =
-                serde_json::json!({"text": format!("{before}{behind}\n# 尾 🚀\n"), "offset": offset}).to_string();
-            let response: serde_json::Value = serde_json::from_str(&respond(&request, answer).unwrap()).unwrap();
-            assert_eq!((&response["from"], &response["to"]), (&start.into(), &end.into()), "{behind}");
+                serde_json::json!({"text": format!("{before}{typed}\n# 尾 🚀\n"), "offset": offset}).to_string();
+            let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
+            assert_eq!((&response["from"], &response["to"]), (&start.into(), &end.into()), "{typed}");
             assert_eq!(response["items"][0]["label"], offered);
         }
     }
 
     #[test]
-    fn a_place_past_the_end_or_with_nothing_to_offer_is_answered() {
+    fn offset_past_the_end_or_without_completions_succeeds() {
         for (text, offset) in [("# 中", 3), ("🚀", 1), ("", 9), ("a: {", 99)] {
             let request = serde_json::json!({"text": text, "offset": offset}).to_string();
-            let response: serde_json::Value = serde_json::from_str(&respond(&request, answer).unwrap()).unwrap();
+            let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
             assert_eq!(response["exitCode"], 0, "{text}");
             assert!(response["items"].is_array(), "{text}");
             let units = text.encode_utf16().count() as u64;

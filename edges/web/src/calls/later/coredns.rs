@@ -15,13 +15,13 @@ use crate::request::Cluster;
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// Absent: the one of the values.
+    /// Defaults to the strategy in the values.
     strategy: Option<Strategy>,
-    /// That of the comments.
+    /// The language of the generated comments.
     language: Language,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Output> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> {
     let Request { cluster, strategy, language } = request;
     let cluster = cluster.access(sources);
     let lines = cluster.and_then(|cluster| pipeline::coredns(&cluster, strategy, PORT, language));

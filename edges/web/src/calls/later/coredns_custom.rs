@@ -7,7 +7,7 @@ use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use serde::{Deserialize, Serialize};
 
-use super::word::Word;
+use super::keyword::Keyword;
 use crate::request::Cluster;
 
 #[derive(Debug, Deserialize)]
@@ -15,26 +15,26 @@ use crate::request::Cluster;
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    distribution: Word<&'static Distribution>,
-    /// `--strategy`; absent: the one of the values, else the best for the distribution.
+    distribution: Keyword<&'static Distribution>,
+    /// `--strategy`. Defaults to the strategy in the values, or else to the best one for the distribution.
     strategy: Option<Strategy>,
     /// `--nodelocaldns`.
     #[serde(default)]
     node_local: bool,
-    /// That of the comments.
+    /// The language of the generated comments.
     language: Language,
 }
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// Comments on a text that can hold none.
+    /// The comments, if the output format cannot contain them.
     beside: String,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let Request { cluster, distribution, strategy, node_local, language } = request;
     let cluster = cluster.access(sources);
-    let printed = cluster.and_then(|cluster| distribution.0.custom(&cluster, strategy, node_local, language));
-    printed.map(|printed| Response { output: printed.text, beside: printed.beside })
+    let config = cluster.and_then(|cluster| distribution.0.custom(&cluster, strategy, node_local, language));
+    config.map(|config| Response { output: config.text, beside: config.beside })
 }

@@ -7,7 +7,7 @@ use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 use serde::{Deserialize, Serialize};
 
-use crate::request::{Cluster, Text};
+use crate::request::{Cluster, File};
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -15,18 +15,18 @@ pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
     /// The Corefile, or manifests with the ConfigMap that holds it.
-    file: Text,
+    file: File,
     #[serde(default)]
-    job: Wish,
-    /// `--strategy`; absent: the one of the values.
+    job: Action,
+    /// `--strategy`. Defaults to the strategy in the values.
     strategy: Option<Strategy>,
 }
 
-/// What is done with the names.
+/// How the Corefile is changed.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "lowercase")]
-enum Wish {
-    /// They are put in.
+enum Action {
+    /// Adds or updates the cluster's DNS names.
     #[default]
     Put,
     /// `--remove`.
@@ -38,18 +38,18 @@ enum Wish {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// What a person compares.
+    /// The texts for the diff view.
     before: String,
     after: String,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let cluster = request.cluster.access(sources);
     let file = sources.add(request.file.name, request.file.text);
     let job = match request.job {
-        Wish::Put => request.strategy.map(Job::Put),
-        Wish::Remove => Some(Job::Remove),
-        Wish::NodeLocalDns => Some(Job::AskCoreDns),
+        Action::Put => request.strategy.map(Job::Put),
+        Action::Remove => Some(Job::Remove),
+        Action::NodeLocalDns => Some(Job::AskCoreDns),
     };
     let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, sources, file, job, None));
     merged.map(|merged| {

@@ -1,4 +1,4 @@
-//! Every field of the values.
+//! Lists every field in the values schema.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -14,6 +14,6 @@ pub(crate) struct Response {
     fields: Vec<FieldInfo>,
 }
 
-pub(crate) fn answer(_: Request, _: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(_: Request, _: &mut Sources) -> Report<Response> {
     Report::done(Response { fields: editor::fields() })
 }

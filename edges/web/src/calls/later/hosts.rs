@@ -20,7 +20,7 @@ pub(crate) struct Request {
     block: bool,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Output> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> {
     let form = if request.block { Form::Block } else { Form::Lines };
     let lines = request.cluster.access(sources).try_map(|cluster| hosts::lines(&cluster, request.os, form));
     lines.map(|output| Output { output })

@@ -8,55 +8,56 @@ use rmq::k8s::documents;
 use rmq::pipeline;
 use serde::{Deserialize, Serialize};
 
-use super::tongue;
-use crate::request::Text;
+use super::translator;
+use crate::request::File;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
-    /// The files, which are looked at together.
-    files: Vec<Text>,
+    /// The files, which are linted together.
+    files: Vec<File>,
     /// The language of `unseen`.
     language: Option<Language>,
 }
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// How much of RocketMQ there is: without any, silence means nothing.
+    /// How many RocketMQ components were found. With 0, the absence of findings means nothing.
     seen: usize,
-    /// Whose config could not be checked, each with the reason.
+    /// The components whose config could not be checked, each with the reason.
     unseen: Vec<String>,
-    /// The tool that has to make manifests of a file first.
+    /// The tool that must first render a file into manifests.
     tool: Option<&'static str>,
 }
 
-/// Adds files without the terminal output that was pasted with them, and returns the findings about it.
-pub(super) fn add_pasted(files: Vec<Text>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
+/// Adds files to `sources` without any pasted terminal output, and returns the notices about that output.
+pub(super) fn add_pasted(files: Vec<File>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
     let mut notices = Diagnostics::new();
-    let add = |file: Text| {
-        let (source, found) = documents::add_pasted(sources, file.name, file.text);
-        notices.extend(found);
+    let add = |file: File| {
+        let (source, diagnostics) = documents::add_pasted(sources, file.name, file.text);
+        notices.extend(diagnostics);
         source
     };
     (files.into_iter().map(add).collect(), notices)
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (files, notices) = add_pasted(request.files, sources);
-    let mut done = pipeline::lint(sources, &files);
-    if done.left.is_empty() {
-        done.findings.extend(notices);
+    let mut result = pipeline::lint(sources, &files);
+    if result.left.is_empty() {
+        result.findings.extend(notices);
     }
-    let tool = done.left.iter().find_map(|(_, left)| match left {
+    let tool = result.left.iter().find_map(|(_, skipped)| match skipped {
         Left::Template | Left::ChartValues => Some("helm"),
         Left::Kustomization => Some("kustomize"),
         Left::Compose | Left::Settings => None,
     });
-    let said = |english: &Sentence| (tongue(request.language).sentence)(english).unwrap_or_else(|| english.to_string());
-    let unseen = done.unseen_said.iter().map(said).collect();
-    let mut diagnostics = lint::known(sources, &files, &done.findings);
-    for (source, left) in &done.left {
-        diagnostics.push(left.refuse(sources, Location { source: *source, span: Span::new(0, 0) }));
+    let translate =
+        |message: &Sentence| (translator(request.language).sentence)(message).unwrap_or_else(|| message.to_string());
+    let unseen = result.unseen_said.iter().map(translate).collect();
+    let mut diagnostics = lint::known(sources, &files, &result.findings);
+    for (source, skipped) in &result.left {
+        diagnostics.push(skipped.refuse(sources, Location { source: *source, span: Span::new(0, 0) }));
     }
-    Report { value: Some(Response { seen: done.seen, unseen, tool }), diagnostics }
+    Report { value: Some(Response { seen: result.seen, unseen, tool }), diagnostics }
 }

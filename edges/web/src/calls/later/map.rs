@@ -1,4 +1,4 @@
-//! `rmq addresses -o svg`, and `rmq survives` for what is taken away on the map.
+//! `rmq addresses -o svg`, and `rmq survives` for the nodes and Pods that the user marks as failed.
 
 use rmq::analysis::survival::{Loss, Setup};
 use rmq::diagnostic::Report;
@@ -17,10 +17,10 @@ pub(crate) struct Request {
     cluster: Cluster,
     width: Width,
     language: Language,
-    /// `--without`; with nothing, any one node.
+    /// `--without`. If empty, any one node fails.
     #[serde(default)]
     without: Vec<String>,
-    /// True while the nodes are those of an example.
+    /// True if the nodes are examples, not the user's own.
     #[serde(default)]
     examples: bool,
 }
@@ -29,49 +29,50 @@ pub(crate) struct Request {
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Response {
     svg: String,
-    /// What comes of the loss, the answer first; or why that cannot be told.
+    /// The report on the failure, or the reason why its outcome is unknown.
     outcome: String,
-    /// Nothing where it cannot be told.
+    /// `None` if the outcome is unknown.
     is_survived: Option<bool>,
-    /// What is taken away: of what was asked for, what is still there.
+    /// The requested nodes and Pods that still exist in the cluster.
     without: Vec<String>,
 }
 
-/// A picture of which nothing can be taken away.
+/// The response for a diagram that does not support failure simulation.
 impl From<String> for Response {
     fn from(svg: String) -> Self {
         Self { svg, ..Self::default() }
     }
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     let mut report = pipeline::known(sources, &inputs, &release);
     let Some(cluster) = report.value.take() else { return Report::failed(report.diagnostics) };
-    let picture = Picture::of(&cluster, &report.diagnostics);
-    let picture = if request.examples { picture.of_examples() } else { picture };
-    let look = Look { width: request.width, language: request.language, is_alone: false };
-    Report::done(told(picture, Setup::from(&cluster), look, request.without)).after(report.diagnostics)
+    let diagram = Picture::of(&cluster, &report.diagnostics);
+    let diagram = if request.examples { diagram.of_examples() } else { diagram };
+    let options = Look { width: request.width, language: request.language, is_alone: false };
+    Report::done(draw_and_assess(diagram, Setup::from(&cluster), options, request.without)).after(report.diagnostics)
 }
 
-/// Draws a picture, and tells what comes of a loss.
-pub(crate) fn told(picture: Picture, setup: Setup, look: Look, without: Vec<String>) -> Response {
+/// Draws a diagram, and reports the outcome when the nodes and Pods in `without` fail.
+pub(crate) fn draw_and_assess(diagram: Picture, setup: Setup, options: Look, without: Vec<String>) -> Response {
     let model = setup.model();
-    let label = |name: &String| picture.label(name, look.language).or_else(|| model.has(name).then(|| name.clone()));
-    // What was taken away may be gone from the text since.
+    let label = |name: &String| diagram.label(name, options.language).or_else(|| model.has(name).then(|| name.clone()));
+    // The user may have edited the input since selecting these names.
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
     let labels = without.iter().filter_map(label).collect();
-    let [loss, said] = if without.is_empty() {
+    let [failure, labelled] = if without.is_empty() {
         [Loss::OneNode, Loss::OneNode]
     } else {
         [Loss::Named(without.clone()), Loss::Named(labels)]
     };
-    let assessment = setup.with_nodes(&without).assess(&loss);
-    let picture = if without.is_empty() { picture } else { picture.after(&without, assessment.as_ref().ok()) };
+    let assessment = setup.with_nodes(&without).assess(&failure);
+    let diagram = if without.is_empty() { diagram } else { diagram.after(&without, assessment.as_ref().ok()) };
     Response {
-        svg: diagram::svg(&picture, look),
+        svg: diagram::svg(&diagram, options),
         is_survived: assessment.as_ref().ok().map(|assessment| assessment.outcome().is_survived()),
-        outcome: assessment.map_or_else(String::from, |one| survival::report(&[(&said, &one)], look.language)),
+        outcome: assessment
+            .map_or_else(String::from, |assessment| survival::report(&[(&labelled, &assessment)], options.language)),
         without,
     }
 }
@@ -79,13 +80,13 @@ pub(crate) fn told(picture: Picture, setup: Setup, look: Look, without: Vec<Stri
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::answer::respond;
+    use crate::response::respond;
 
     #[test]
-    fn what_is_no_longer_there_is_not_taken_away() {
+    fn names_that_no_longer_exist_are_ignored() {
         let without = |names: &[&str]| -> serde_json::Value {
             let request = serde_json::json!({"cluster": {}, "width": "wide", "language": "en", "without": names});
-            serde_json::from_str(&respond(&request.to_string(), answer).unwrap()).unwrap()
+            serde_json::from_str(&respond(&request.to_string(), handle).unwrap()).unwrap()
         };
         assert_eq!(without(&["node9"]), without(&[]));
         assert_eq!(without(&["node9", "rocketmq-broker-0"]), without(&["rocketmq-broker-0"]));

@@ -1,4 +1,4 @@
-//! What is asked for when a tab of the page is opened: commands that tell something about a cluster, and help with the values.
+//! The calls that the web UI loads on demand: cluster analysis and editor assistance.
 
 pub(crate) mod addresses;
 pub(crate) mod choices;
@@ -11,6 +11,7 @@ pub(crate) mod coredns_merge;
 pub(crate) mod fields;
 pub(crate) mod hosts;
 pub(crate) mod hover;
+mod keyword;
 pub(crate) mod lint;
 pub(crate) mod map;
 pub(crate) mod plan;
@@ -18,7 +19,6 @@ pub(crate) mod post_render;
 pub(crate) mod reach;
 pub(crate) mod reasons;
 pub(crate) mod survey;
-mod word;
 
 use rmq::clients::connectivity::Connectivity;
 use rmq::cluster::reach::Access;
@@ -32,16 +32,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::request;
 
-/// A place in a text at which somebody types or points.
+/// A position in the editor's text.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Cursor {
     text: String,
-    /// The unit of UTF-16.
+    /// The offset in UTF-16 code units.
     offset: usize,
 }
 
-/// A text and nothing else.
+/// A response that consists only of text.
 #[derive(Debug, Serialize)]
 pub(crate) struct Output {
     /// What the command prints.
@@ -49,7 +49,7 @@ pub(crate) struct Output {
 }
 
 impl request::Cluster {
-    /// Returns how clients come into it.
+    /// Returns the cluster's client endpoints.
     pub(crate) fn access(self, sources: &mut Sources) -> Report<Access> {
         let (inputs, release) = self.load(sources);
         pipeline::access(sources, &inputs, &release)
@@ -61,8 +61,8 @@ impl request::Cluster {
     }
 }
 
-/// Returns what translates into a language; English is the default.
-fn tongue(language: Option<Language>) -> Tongue {
+/// Returns the translator for a language. The default is English.
+fn translator(language: Option<Language>) -> Tongue {
     match language {
         None | Some(Language::English) => Tongue { text: |_| None, sentence: |_| None },
         Some(Language::Chinese) => Tongue { text: chinese::sentence, sentence: chinese::said_in_chinese },
@@ -76,17 +76,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn purposes_and_what_is_not_checked_are_in_the_language_of_the_page() {
+    fn purposes_and_unchecked_configs_use_the_requested_language() {
         let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec: {containers: [{name: b, image: a/rocketmq-broker:1}]}";
         for language in ["en", "zh"] {
-            let is_right = |text: &Value| text.as_str().unwrap().is_ascii() == (language == "en");
+            let is_in_language = |text: &Value| text.as_str().unwrap().is_ascii() == (language == "en");
             let request =
                 from_value(json!({"files": [{"name": "a.yaml", "text": pod}], "language": language})).unwrap();
-            let linted = to_value(lint::answer(request, &mut Sources::new()).value).unwrap();
+            let linted = to_value(lint::handle(request, &mut Sources::new()).value).unwrap();
             let request = from_value(json!({"language": language})).unwrap();
-            let table = to_value(addresses::answer(request, &mut Sources::new()).value).unwrap();
+            let table = to_value(addresses::handle(request, &mut Sources::new()).value).unwrap();
             assert!(
-                [&linted["unseen"][0], &table["purposes"][0], &table["output"]].into_iter().all(is_right),
+                [&linted["unseen"][0], &table["purposes"][0], &table["output"]].into_iter().all(is_in_language),
                 "{linted}{table}"
             );
         }

@@ -11,28 +11,29 @@ use rmq::values::Input;
 use serde::Deserialize;
 
 use super::Output;
-use crate::request::Text;
+use crate::request::File;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
     /// OLD.
-    old: Text,
+    old: File,
     /// NEW.
-    new: Text,
+    new: File,
     /// `--name`.
     name: Option<String>,
     /// `--namespace`.
     namespace: Option<String>,
-    /// The language of the answer.
+    /// The language of the report.
     language: Language,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Output> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> {
     let Request { old, new, name, namespace, language } = request;
-    let [(old, mut notices), (new, more)] = [old, new].map(|file| documents::add_pasted(sources, file.name, file.text));
-    notices.extend(more);
+    let [(old, mut notices), (new, new_notices)] =
+        [old, new].map(|file| documents::add_pasted(sources, file.name, file.text));
+    notices.extend(new_notices);
     let release = RequestedRelease { name, namespace, helm_namespace: None };
     let assessment = pipeline::assess(sources, &Input::File(old), &Input::File(new), &release).after(notices).sound();
-    assessment.map(|done| Output { output: assessment::text(&done, language) })
+    assessment.map(|assessment| Output { output: assessment::text(&assessment, language) })
 }

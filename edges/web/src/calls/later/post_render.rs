@@ -10,13 +10,13 @@ use rmq::pipeline::{self, PostRendered};
 use rmq::post_render::Config;
 use serde::{Deserialize, Serialize};
 
-use crate::request::Text;
+use crate::request::File;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
-    /// The stream.
-    stream: Text,
+    /// The manifests, as multi-document YAML.
+    stream: File,
     /// `--harden`.
     #[serde(default)]
     harden: bool,
@@ -35,16 +35,20 @@ pub(crate) struct Response {
     sections: Vec<report::Section>,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let stream = sources.add(request.stream.name, request.stream.text);
     let release = RequestedRelease { name: None, namespace: request.namespace, helm_namespace: None };
-    let done = pipeline::post_render_config(sources, stream, None).and_then(|config| {
+    let result = pipeline::post_render_config(sources, stream, None).and_then(|config| {
         let config = Config { harden: config.harden || request.harden, ..config };
         pipeline::post_render(sources, stream, &config, &release)
     });
-    let tongue = super::tongue(request.language);
-    let report = report::text_in(sources, &done, tongue);
-    let list = results::resource_list(sources, stream, &done);
-    let output = |done: PostRendered| list.unwrap_or_else(|| done.texts(sources.text(stream)).collect());
-    done.map(|done| Response { sections: report::outline(sources, &done, tongue), output: output(done), report })
+    let translator = super::translator(request.language);
+    let report = report::text_in(sources, &result, translator);
+    let list = results::resource_list(sources, stream, &result);
+    let output = |result: PostRendered| list.unwrap_or_else(|| result.texts(sources.text(stream)).collect());
+    result.map(|result| Response {
+        sections: report::outline(sources, &result, translator),
+        output: output(result),
+        report,
+    })
 }

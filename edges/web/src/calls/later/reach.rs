@@ -30,7 +30,7 @@ pub(crate) struct Response {
     remedy_zh: Option<&'static str>,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.connectivity(sources).map(|cluster| {
         let answer = cluster.answer(request.from);
         Response {

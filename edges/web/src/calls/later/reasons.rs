@@ -1,4 +1,4 @@
-//! Why an object is as it is.
+//! Explains the design decisions in a rendered object.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -7,40 +7,43 @@ use rmq::render::Rendered;
 use rmq::render::rationale;
 use serde::{Deserialize, Serialize};
 
-use crate::answer::Range;
 use crate::request::Cluster;
-use crate::utf16::Units;
+use crate::response::Range;
+use crate::utf16::Utf16Index;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// `KIND/NAME`, as `--only` takes it.
+    /// `KIND/NAME`, as for `--only`.
     object: String,
 }
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    reasons: Vec<Found>,
+    reasons: Vec<LocatedReason>,
 }
 
-/// A decision with its place in the document of the object, which begins behind its two first lines.
+/// A reason with its range in the object's YAML, which excludes the `---` and `# Source` lines.
 #[derive(Debug, Serialize)]
-struct Found {
+struct LocatedReason {
     #[serde(flatten)]
     range: Range,
     #[serde(flatten)]
     reason: &'static rationale::Reason,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
-    let of = |object: &Rendered| {
-        let units = Units::of(&object.text);
-        let found = |found: rationale::Found| Found { range: units.range(&found.range), reason: found.reason };
-        rationale::of(object).into_iter().map(found).collect()
+    let reasons_for = |object: &Rendered| {
+        let utf16 = Utf16Index::new(&object.text);
+        let locate = |annotation: rationale::Found| LocatedReason {
+            range: utf16.range(&annotation.range),
+            reason: annotation.reason,
+        };
+        rationale::of(object).into_iter().map(locate).collect()
     };
     let manifests = pipeline::render(sources, &inputs, &release, &[request.object]);
-    manifests.map(|manifests| Response { reasons: manifests.objects.first().map(of).unwrap_or_default() })
+    manifests.map(|manifests| Response { reasons: manifests.objects.first().map(reasons_for).unwrap_or_default() })
 }

@@ -1,4 +1,4 @@
-//! `rmq addresses -o svg` and `rmq survives`, for manifests of anyone.
+//! `rmq addresses -o svg` and `rmq survives`, for third-party manifests.
 
 use std::collections::BTreeMap;
 
@@ -14,63 +14,68 @@ use rmq::values::Input;
 use serde::Deserialize;
 
 use super::lint::add_pasted;
-use super::map::{Response, told};
-use crate::request::Text;
+use super::map::{Response, draw_and_assess};
+use crate::request::File;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
-    /// The files, which are looked at together.
-    files: Vec<Text>,
+    /// The files, which are analysed together.
+    files: Vec<File>,
     width: Width,
     language: Language,
-    /// `--without`; with nothing, any one node.
+    /// `--without`. If empty, any one node fails.
     #[serde(default)]
     without: Vec<String>,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     // The `lint` call reports what was pasted with the files.
     let (files, _) = add_pasted(request.files, sources);
-    let look = Look { width: request.width, language: request.language, is_alone: false };
+    let options = Look { width: request.width, language: request.language, is_alone: false };
     let survey = pipeline::survey(sources, &files);
     if let Some(mut survey) = survey.value {
-        let found = survey.faults.iter().map(|fault| fault.finding.clone()).collect();
-        let reported = lint::known(sources, &files, &found);
+        let findings = survey.faults.iter().map(|entry| entry.finding.clone()).collect();
+        let reported = lint::known(sources, &files, &findings);
         let mut by_location: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for finding in reported.iter() {
             by_location.entry(finding.location).or_default().push(finding);
         }
         survey
             .faults
-            .retain(|fault| by_location.get(&fault.finding.location).is_some_and(|all| all.contains(&&fault.finding)));
-        let picture = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
+            .retain(|entry| by_location.get(&entry.finding.location).is_some_and(|all| all.contains(&&entry.finding)));
+        let diagram = Picture::of_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
-        let picture = checked(picture, sources, &inputs);
+        let diagram = with_connectivity(diagram, sources, &inputs);
         let setup = pipeline::setup(sources, &inputs, &RequestedRelease::default()).value;
-        return Report::done(told(picture, setup.unwrap_or_else(|| survey.model.into()), look, request.without));
+        return Report::done(draw_and_assess(
+            diagram,
+            setup.unwrap_or_else(|| survey.model.into()),
+            options,
+            request.without,
+        ));
     }
     let linted = pipeline::lint(sources, &files);
     let Some(file) = files.first().filter(|_| linted.seen > 0) else { return Report::failed(survey.diagnostics) };
-    // Values are a file, or a document in what `helm template` prints of our chart.
+    // The values are either the whole file, or one document in the `helm template` output of our chart.
     let values = [pipeline::cluster_documents(sources, *file).into_iter().next().unwrap_or(Input::File(*file))];
     let Report { value, diagnostics } = pipeline::known(sources, &values, &RequestedRelease::default());
     if let Some(cluster) = value {
         let setup = pipeline::setup(sources, &values, &RequestedRelease::default()).value;
         let setup = setup.unwrap_or_else(|| Setup::from(&cluster));
-        return Report::done(told(
-            checked(Picture::of(&cluster, &diagnostics), sources, &values),
+        return Report::done(draw_and_assess(
+            with_connectivity(Picture::of(&cluster, &diagnostics), sources, &values),
             setup,
-            look,
+            options,
             request.without,
         ));
     }
     match Picture::of_config(sources.text(*file), &lint::known(sources, &files, &linted.findings)) {
-        Some(picture) => Report::done(Response::from(diagram::svg(&picture, look))),
+        Some(diagram) => Report::done(Response::from(diagram::svg(&diagram, options))),
         None => Report::failed(diagnostics),
     }
 }
 
-fn checked(picture: Picture, sources: &Sources, inputs: &[Input]) -> Picture {
-    pipeline::connectivity(sources, inputs, &RequestedRelease::default()).value.iter().fold(picture, Picture::checked)
+fn with_connectivity(diagram: Picture, sources: &Sources, inputs: &[Input]) -> Picture {
+    pipeline::connectivity(sources, inputs, &RequestedRelease::default()).value.iter().fold(diagram, Picture::checked)
 }

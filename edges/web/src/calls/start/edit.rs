@@ -1,4 +1,4 @@
-//! One value, changed where it stands.
+//! Edits one value in place.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -7,16 +7,16 @@ use rmq::yaml::{Entry, Mapping, Node, Value};
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::{Step, path};
-use crate::answer::Range;
-use crate::utf16::Units;
+use crate::response::Range;
+use crate::utf16::Utf16Index;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Request {
     text: String,
     path: Vec<Step>,
-    /// Absent: the key goes. A null is a value.
-    #[serde(default, deserialize_with = "given")]
+    /// If absent, the key is removed. An explicit `null` is written as a value.
+    #[serde(default, deserialize_with = "deserialize_present")]
     value: Option<serde_json::Value>,
 }
 
@@ -33,15 +33,15 @@ struct Change {
     insert: String,
 }
 
-fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<serde_json::Value>, D::Error> {
+fn deserialize_present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<serde_json::Value>, D::Error> {
     serde_json::Value::deserialize(deserializer).map(Some)
 }
 
-pub(crate) fn answer(request: Request, _: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let edits = editor::edit(&request.text, &path(request.path), request.value.map(node));
     Report::from(edits).map(|edits| {
-        let units = Units::of(&request.text);
-        let changes = edits.into_iter().map(|(bytes, insert)| Change { range: units.range(&bytes), insert }).collect();
+        let utf16 = Utf16Index::new(&request.text);
+        let changes = edits.into_iter().map(|(bytes, insert)| Change { range: utf16.range(&bytes), insert }).collect();
         Response { changes }
     })
 }
@@ -71,23 +71,23 @@ fn node(value: serde_json::Value) -> Node {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::answer::respond;
+    use crate::response::respond;
 
     #[test]
-    fn changes_are_counted_in_units_of_utf16() {
+    fn changes_use_utf16_offsets() {
         let text = "# 三台机器 🚀\nbroker:\n  replicas: 3 # 奇数\n";
         let request = serde_json::json!({"text": text, "path": ["broker", "replicas"], "value": 5}).to_string();
-        let response: serde_json::Value = serde_json::from_str(&respond(&request, answer).unwrap()).unwrap();
+        let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
         let change = &response["changes"][0];
         let at = text.encode_utf16().collect::<Vec<u16>>().iter().position(|unit| *unit == u16::from(b'3')).unwrap();
         assert_eq!((&change["from"], &change["to"], &change["insert"]), (&at.into(), &(at + 1).into(), &"5".into()));
     }
 
     #[test]
-    fn no_value_is_another_thing_than_a_null() {
+    fn absent_value_differs_from_null() {
         let changes = |value: &str| {
             let request = format!(r#"{{"text": "mode: dledger\nname: a\n", "path": ["mode"]{value}}}"#);
-            let response: serde_json::Value = serde_json::from_str(&respond(&request, answer).unwrap()).unwrap();
+            let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
             response["changes"][0]["insert"].as_str().map(str::to_owned)
         };
         assert_eq!(changes(r#", "value": null"#).as_deref(), Some("null"));

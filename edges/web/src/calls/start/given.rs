@@ -1,4 +1,4 @@
-//! What a text of values gives.
+//! Returns the values that a file sets explicitly.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -14,15 +14,15 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// Whether the text can be read as YAML.
+    /// Whether the text is valid YAML.
     readable: bool,
     /// The values, or null.
     tree: Option<Node>,
-    /// The defaults that hang on the mode, each with the path of its field.
+    /// The defaults that depend on the mode, each with its field path.
     defaults: Vec<(String, Value)>,
 }
 
-pub(crate) fn answer(request: Request, _: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let Request { text } = request;
     let tree = editor::given(&text);
     Report::done(Response { readable: tree.is_some(), tree, defaults: editor::defaults(&text) })

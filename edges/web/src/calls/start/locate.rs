@@ -1,4 +1,4 @@
-//! Where a value stands.
+//! Finds the range of a value in a values file.
 
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
@@ -6,8 +6,8 @@ use rmq::values::editor;
 use serde::{Deserialize, Serialize};
 
 use super::{Step, path};
-use crate::answer::Range;
-use crate::utf16::Units;
+use crate::response::Range;
+use crate::utf16::Utf16Index;
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -18,13 +18,13 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// The value, else the nearest around it; null when the text cannot be read.
+    /// The range of the value, or else of its nearest ancestor. It is null if the text is not valid YAML.
     place: Option<Range>,
 }
 
-pub(crate) fn answer(request: Request, _: &mut Sources) -> Report<Response> {
-    let units = Units::of(&request.text);
+pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
+    let utf16 = Utf16Index::new(&request.text);
     let bytes = editor::place(&request.text, &path(request.path));
-    let place = bytes.map(|bytes| units.range(&bytes));
+    let place = bytes.map(|bytes| utf16.range(&bytes));
     Report::done(Response { place })
 }

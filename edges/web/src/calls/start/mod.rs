@@ -1,4 +1,4 @@
-//! The calls in the first module that the page loads: manifests and edits of the values.
+//! The calls that the web UI needs at startup: rendering manifests and editing values.
 
 pub(crate) mod edit;
 pub(crate) mod given;
@@ -8,17 +8,16 @@ pub(crate) mod render;
 use rmq::yaml::FieldPath;
 use serde::Deserialize;
 
-/// One step down to a value.
+/// One segment of a field path.
 #[derive(Debug, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum Step {
-    /// Into a list.
+    /// A list index.
     Index(usize),
-    /// Into a mapping.
+    /// A mapping key.
     Key(String),
 }
 
-/// Returns the path of these steps.
 pub(crate) fn path(steps: Vec<Step>) -> FieldPath {
     steps.into_iter().fold(FieldPath::root(), |path, step| match step {
         Step::Index(index) => path.index(index),

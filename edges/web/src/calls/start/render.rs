@@ -7,8 +7,8 @@ use rmq::pipeline::{self, Manifests};
 use rmq::render::{Component, Rendered};
 use serde::{Deserialize, Serialize};
 
-use crate::answer::Range;
 use crate::request::Cluster;
+use crate::response::Range;
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -24,10 +24,10 @@ pub(crate) struct Request {
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "lowercase")]
 enum Format {
-    /// A stream of documents.
+    /// Multi-document YAML.
     #[default]
     Yaml,
-    /// One list.
+    /// A single `List` object.
     Json,
     /// Names only.
     Name,
@@ -37,11 +37,11 @@ enum Format {
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Response {
     output: String,
-    /// What there is in `output`, when it is a stream of documents.
+    /// The documents in `output`. Empty unless the format is YAML.
     objects: Vec<Object>,
 }
 
-/// One document of the stream.
+/// One document in the YAML output.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Object {
@@ -50,16 +50,16 @@ struct Object {
     #[serde(skip_serializing_if = "Option::is_none")]
     namespace: Option<String>,
     component: &'static str,
-    /// The number of the broker group.
+    /// The index of the broker group.
     #[serde(skip_serializing_if = "Option::is_none")]
     group: Option<u32>,
     template: &'static str,
-    /// Its place in `output`, with the line that separates it from the one before.
+    /// The range in `output`, including the leading `---` line.
     #[serde(flatten)]
     range: Range,
 }
 
-pub(crate) fn answer(request: Request, sources: &mut Sources) -> Report<Response> {
+pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     pipeline::render(sources, &inputs, &release, &request.only).try_map(|manifests| {
         let output = print(&manifests, request.format)?;
@@ -78,16 +78,16 @@ fn print(manifests: &Manifests, format: Format) -> Result<String, Diagnostics> {
 
 fn objects(rendered: &[Rendered]) -> Vec<Object> {
     let mut from = 0;
-    let place = |one: &Rendered| {
-        let to = from + manifest::pieces(std::slice::from_ref(one)).map(units).sum::<usize>();
+    let locate = |document: &Rendered| {
+        let to = from + manifest::pieces(std::slice::from_ref(document)).map(utf16_len).sum::<usize>();
         let range = Range { from, to };
         from = to;
-        object(one, range)
+        object(document, range)
     };
-    rendered.iter().map(place).collect()
+    rendered.iter().map(locate).collect()
 }
 
-fn units(text: &str) -> usize {
+fn utf16_len(text: &str) -> usize {
     if text.is_ascii() { text.len() } else { text.encode_utf16().count() }
 }
 
@@ -106,23 +106,23 @@ fn object(rendered: &Rendered, range: Range) -> Object {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::answer::respond;
+    use crate::response::respond;
 
     #[test]
-    fn every_object_is_a_document_of_the_stream() {
+    fn every_object_range_is_one_yaml_document() {
         let values = "nodes:\n- {name: a, address: 10.0.0.1}\n- {name: b, address: 10.0.0.2}\n- {name: c, address: 10.0.0.3}\nnamesrv:\n  podAnnotations: {note: 中文🚀}\n";
         let request = serde_json::json!({"cluster": {"values": [{"name": "v.yaml", "text": values}]}}).to_string();
-        let response: serde_json::Value = serde_json::from_str(&respond(&request, answer).unwrap()).unwrap();
+        let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
         let units: Vec<u16> = response["output"].as_str().unwrap().encode_utf16().collect();
         let objects = response["objects"].as_array().unwrap();
         let mut end = 0;
         for object in objects {
-            let place = |name: &str| usize::try_from(object[name].as_u64().unwrap()).unwrap();
-            let text = String::from_utf16(&units[place("from")..place("to")]).unwrap();
+            let offset = |name: &str| usize::try_from(object[name].as_u64().unwrap()).unwrap();
+            let text = String::from_utf16(&units[offset("from")..offset("to")]).unwrap();
             assert!(text.starts_with("---\n# Source: rmq/templates/"), "{text}");
             assert!(text.contains(&format!("\nkind: {}\n", object["kind"].as_str().unwrap())), "{text}");
-            assert_eq!(place("from"), end);
-            end = place("to");
+            assert_eq!(offset("from"), end);
+            end = offset("to");
         }
         assert_eq!((end, objects.len() > 10), (units.len(), true));
     }

@@ -1,4 +1,4 @@
-//! From the text of a request to the text of its response.
+//! Parses a JSON request, runs its handler, and serialises the response.
 
 use rmq::diagnostic::source::{Location, Sources};
 use rmq::diagnostic::{Diagnostics, Report};
@@ -6,60 +6,58 @@ use rmq::output::json;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::utf16::Units;
+use crate::utf16::Utf16Index;
 
-/// What every call returns.
+/// The envelope of every response.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Response<'a, T> {
     /// The result; its fields are absent if [`OnError`] drops it.
     #[serde(flatten)]
     value: Option<T>,
-    /// What was found.
     diagnostics: Vec<Finding<'a>>,
     /// 0 or 2.
     exit_code: u8,
 }
 
-/// A finding as the command line prints it, with its places in units of UTF-16 too.
+/// A finding in the CLI's JSON format, plus its range in UTF-16 code units.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Finding<'a> {
     #[serde(flatten)]
-    printed: json::Finding<'a>,
-    /// The first unit and the one after the last.
+    finding: json::Finding<'a>,
     #[serde(flatten)]
     range: Option<Range>,
 }
 
-/// A range of units of UTF-16.
+/// A half-open range of UTF-16 code units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Range {
-    /// The first one.
+    /// The inclusive start.
     pub(crate) from: usize,
-    /// The one after the last.
+    /// The exclusive end.
     pub(crate) to: usize,
 }
 
-/// What happens to the result of a call when a finding is an error.
+/// Whether a response keeps its result when a finding is an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OnError {
-    /// The result is dropped, as the command line prints none.
+    /// The result is dropped, as in the CLI.
     Drop,
     /// The result is kept, because it describes the findings.
     #[cfg(feature = "later")]
     Keep,
 }
 
-/// Parses a request, runs the call, and serialises its response.
-pub(crate) fn answer<Q: DeserializeOwned, T: Serialize>(
+/// Parses a request, runs the handler, and serialises its response.
+pub(crate) fn serve<Q: DeserializeOwned, T: Serialize>(
     request: &str,
-    work: impl FnOnce(Q, &mut Sources) -> Report<T>,
+    handler: impl FnOnce(Q, &mut Sources) -> Report<T>,
     on_error: OnError,
 ) -> serde_json::Result<String> {
     let request: Q = serde_json::from_str(request)?;
     let mut sources = Sources::new();
-    let Report { value, mut diagnostics } = work(request, &mut sources);
+    let Report { value, mut diagnostics } = handler(request, &mut sources);
     diagnostics.sort();
     let exit_code = if value.is_some() && !diagnostics.has_errors() { 0 } else { 2 };
     let value = value.filter(|_| exit_code == 0 || on_error != OnError::Drop);
@@ -69,23 +67,23 @@ pub(crate) fn answer<Q: DeserializeOwned, T: Serialize>(
 #[cfg(test)]
 pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
     request: &str,
-    work: impl FnOnce(Q, &mut Sources) -> Report<T>,
+    handler: impl FnOnce(Q, &mut Sources) -> Report<T>,
 ) -> serde_json::Result<String> {
-    answer(request, work, OnError::Drop)
+    serve(request, handler, OnError::Drop)
 }
 
 fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
-    let texts: Vec<Units<'_>> = sources.iter().map(|source| Units::of(&source.text)).collect();
+    let indexes: Vec<Utf16Index<'_>> = sources.iter().map(|source| Utf16Index::new(&source.text)).collect();
     let range = |location: Location| {
-        let number = sources
+        let index = sources
             .iter()
-            .position(|source| sources.get(location.source).is_some_and(|at| std::ptr::eq(at, source)))?;
-        let units = texts.get(number)?;
-        Some(units.range(&location.span.range()))
+            .position(|source| sources.get(location.source).is_some_and(|located| std::ptr::eq(located, source)))?;
+        let utf16 = indexes.get(index)?;
+        Some(utf16.range(&location.span.range()))
     };
-    let places = diagnostics.iter().map(|diagnostic| diagnostic.location.and_then(range));
-    let pairs = json::findings(sources, diagnostics).into_iter().zip(places);
-    pairs.map(|(printed, range)| Finding { printed, range }).collect()
+    let ranges = diagnostics.iter().map(|diagnostic| diagnostic.location.and_then(range));
+    let pairs = json::findings(sources, diagnostics).into_iter().zip(ranges);
+    pairs.map(|(finding, range)| Finding { finding, range }).collect()
 }
 
 #[cfg(test)]
@@ -94,30 +92,30 @@ mod tests {
     use rmq::values::Input;
 
     #[derive(Deserialize)]
-    struct Text {
+    struct TextRequest {
         text: String,
     }
 
     #[derive(Serialize)]
-    struct Nothing {}
+    struct Empty {}
 
-    fn load(request: Text, sources: &mut Sources) -> Report<Nothing> {
+    fn load(request: TextRequest, sources: &mut Sources) -> Report<Empty> {
         let file = sources.add("values.yaml", request.text);
-        rmq::values::load(sources, &[Input::File(file)]).map(|_| Nothing {})
+        rmq::values::load(sources, &[Input::File(file)]).map(|_| Empty {})
     }
 
     #[test]
-    fn places_are_units_of_utf16_too() {
+    fn findings_also_have_utf16_offsets() {
         let request = serde_json::json!({"text": "# 中文 🚀\nmodus: dledger\n"}).to_string();
         let response: serde_json::Value = serde_json::from_str(&respond(&request, load).unwrap()).unwrap();
         let finding = &response["diagnostics"][0];
-        // 11 bytes of UTF-8 and 6 units of UTF-16 stand before the line end.
+        // The first line has 13 UTF-8 bytes and 7 UTF-16 code units before its newline.
         assert_eq!((&finding["offset"], &finding["from"], &finding["to"]), (&14.into(), &8.into(), &13.into()));
         assert_eq!((&response["exitCode"], &finding["code"]), (&2.into(), &"RMQ010".into()));
     }
 
     #[test]
-    fn a_request_of_another_form_is_refused() {
+    fn malformed_request_is_rejected() {
         assert!(respond(r#"{"txt": ""}"#, load).is_err());
         assert!(respond("{", load).is_err());
     }

@@ -1,39 +1,39 @@
-//! Why a call cannot be run, in one line.
+//! The launcher's error type.
 
 use std::fmt;
 use std::io::Write as _;
 
-/// What the launcher itself has to say; everything else the guest says.
+/// A one-line error from the launcher itself. The guest prints its own errors.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refusal(String);
+pub struct LaunchError(String);
 
-impl Refusal {
-    /// The exit code of a call that could not do its job.
+impl LaunchError {
+    /// The exit code after a launcher error.
     pub const EXIT_CODE: u8 = 2;
 
-    /// Makes one of a message with its way out.
+    /// Creates an error. The message should include the remedy.
     pub fn new(message: impl Into<String>) -> Self {
         Self(message.into())
     }
 
-    /// Makes one of what the engine says about this machine.
-    pub(crate) fn of_engine(error: &wasmtime::Error) -> Self {
+    /// Creates an error for a Wasmtime failure during startup.
+    pub(crate) fn from_engine(error: &wasmtime::Error) -> Self {
         Self(format!("the sandbox does not start on this machine: {}; use the native `rmq`", one_line(error)))
     }
 
-    /// Prints it; when that fails there is nobody left to tell.
+    /// Prints the error to stderr. A failed write is ignored, because it cannot be reported.
     pub(crate) fn print(&self, program: &str) {
         let _ = writeln!(std::io::stderr().lock(), "{program}: {self}");
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for LaunchError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.0)
     }
 }
 
-/// Returns an error with its causes in one line.
+/// Formats an error and its causes on one line.
 pub(crate) fn one_line(error: &wasmtime::Error) -> String {
     format!("{error:#}").split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -1,0 +1,175 @@
+//! Finds the file arguments on a command line, and the permissions that each one needs.
+//!
+//! A test in `rmq` generates the argument table from the CLI grammar, so the two stay in sync.
+
+use std::ffi::{OsStr, OsString};
+
+use rmq::values::schema::set;
+
+use crate::Call;
+
+const ARGUMENT_TABLE: &str = include_str!("../words/list.txt");
+
+/// The access that a command needs to a path.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Permission {
+    /// Reads the file.
+    Read,
+    /// Reads any file below the directory.
+    ReadTree,
+    /// Writes the file.
+    Write,
+    /// Writes files directly into the directory, and creates it if necessary.
+    WriteDirectory,
+    /// Accesses only `rmq`'s temporary files in the parent directory of an output file.
+    TempFiles,
+}
+
+/// A path from an argument or an environment variable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct PathArg {
+    /// The path, exactly as it was given.
+    pub(crate) path: OsString,
+    pub(crate) permission: Permission,
+}
+
+/// The kind of value that an option, positional argument or variable accepts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum ArgKind {
+    /// A value that is not a path.
+    Value,
+    Path(Permission),
+    /// One or more `PATH=FILE` assignments, as in `--set-file`.
+    Expression,
+}
+
+/// Returns the names of the environment variables that `rmq` reads.
+pub(crate) fn variables() -> impl Iterator<Item = &'static str> {
+    table_rows().filter(|(command, ..)| *command == "*").filter_map(|(_, arg, _)| arg.strip_prefix('$'))
+}
+
+/// Returns the paths in the arguments and environment variables of an invocation.
+pub(crate) fn path_args(call: &Call) -> Vec<PathArg> {
+    let mut scanner = Scanner { command: String::new(), position: 0, last: None, paths: Vec::new() };
+    scanner.scan(call.words.get(1..).unwrap_or_default());
+    scanner.finish();
+    for (name, value) in &call.environment {
+        let arg = format!("${}", name.to_string_lossy());
+        let kinds = table_rows().filter(|(command, listed, _)| *command == scanner.command && *listed == arg);
+        kinds.map(|(.., kind)| kind).for_each(|kind| scanner.paths.extend(paths(kind, value)));
+    }
+    scanner.paths
+}
+
+/// Returns the command, the argument and the value kind of each row in the table.
+fn table_rows() -> impl Iterator<Item = (&'static str, &'static str, ArgKind)> {
+    let lines = ARGUMENT_TABLE.lines().filter(|line| !line.starts_with('#'));
+    lines.filter_map(|line| {
+        let mut fields = line.split(' ');
+        let (command, arg) = (fields.next()?, fields.next()?);
+        let kind = match fields.next()? {
+            "read" => ArgKind::Path(Permission::Read),
+            "searched" => ArgKind::Path(Permission::ReadTree),
+            "written" => ArgKind::Path(Permission::Write),
+            "filled" => ArgKind::Path(Permission::WriteDirectory),
+            "expression" => ArgKind::Expression,
+            _ => ArgKind::Value,
+        };
+        Some((command, arg, kind))
+    })
+}
+
+/// The state while scanning the arguments.
+struct Scanner<'a> {
+    /// The command and its subcommands, joined by `/`.
+    command: String,
+    /// The number of positional arguments so far.
+    position: usize,
+    /// The last positional argument so far.
+    last: Option<&'a OsStr>,
+    paths: Vec<PathArg>,
+}
+
+impl<'a> Scanner<'a> {
+    fn scan(&mut self, args: &'a [OsString]) {
+        let mut args = args.iter().map(OsString::as_os_str);
+        let mut after_separator = false;
+        while let Some(arg) = args.next() {
+            match arg.to_str() {
+                Some("--") if !after_separator => after_separator = true,
+                Some(flag) if !after_separator && flag.starts_with("--") => self.long_option(flag, &mut args),
+                Some(flag) if !after_separator && flag.starts_with('-') && flag != "-" => {
+                    self.short_options(flag, &mut args);
+                }
+                Some(command) if self.command.is_empty() => self.command = command.to_owned(),
+                Some(command) if self.is_group() => self.command = format!("{}/{command}", self.command),
+                _ => self.positional(arg),
+            }
+        }
+    }
+
+    /// Returns true if the command so far has subcommands.
+    fn is_group(&self) -> bool {
+        let is_subcommand =
+            |command: &str| command.strip_prefix(&self.command).is_some_and(|rest| rest.starts_with('/'));
+        table_rows().any(|(command, ..)| is_subcommand(command))
+    }
+
+    fn long_option(&mut self, flag: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
+        let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
+        let Some(kind) = self.kind(name) else { return };
+        let value = value.map(OsStr::new).or_else(|| rest.next());
+        self.paths.extend(value.into_iter().flat_map(|value| paths(kind, value)));
+    }
+
+    /// Scans an argument such as `-f`, `-fFILE`, `-f=FILE`, or `-qf` for `-q -f`.
+    fn short_options(&mut self, flags: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
+        let mut chars = flags.trim_start_matches('-').chars();
+        while let Some(ch) = chars.next() {
+            let Some(kind) = self.kind(&format!("-{ch}")) else { continue };
+            let value = match chars.as_str() {
+                "" => rest.next(),
+                value => Some(OsStr::new(value.strip_prefix('=').unwrap_or(value))),
+            };
+            self.paths.extend(value.into_iter().flat_map(|value| paths(kind, value)));
+            return;
+        }
+    }
+
+    fn positional(&mut self, arg: &'a OsStr) {
+        self.position += 1;
+        self.last = Some(arg);
+        let last = (1..=self.position).rev().find_map(|position| self.kind(&format!("{position}+")));
+        let kind = self.kind(&self.position.to_string()).or(last);
+        self.paths.extend(kind.into_iter().flat_map(|kind| paths(kind, arg)));
+    }
+
+    /// Applies the table's `last` row to the final positional argument.
+    fn finish(&mut self) {
+        if let Some((kind, last)) = self.kind("last").zip(self.last) {
+            self.paths.extend(paths(kind, last));
+        }
+    }
+
+    fn kind(&self, arg: &str) -> Option<ArgKind> {
+        let matches = |command: &str, listed: &str| (command == self.command || command == "*") && listed == arg;
+        table_rows().find(|(command, listed, _)| matches(command, listed)).map(|(.., kind)| kind)
+    }
+}
+
+/// Returns the paths in a value.
+fn paths(kind: ArgKind, value: &OsStr) -> Vec<PathArg> {
+    match kind {
+        ArgKind::Value => Vec::new(),
+        // `-` means stdin.
+        ArgKind::Path(Permission::Read) if value == "-" => Vec::new(),
+        ArgKind::Path(permission) => vec![PathArg { path: value.to_owned(), permission }],
+        ArgKind::Expression => {
+            let files = value.to_str().map(set::file_paths).and_then(Result::ok).unwrap_or_default();
+            files.into_iter().map(|path| PathArg { path: path.into(), permission: Permission::Read }).collect()
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

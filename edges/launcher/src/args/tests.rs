@@ -1,0 +1,72 @@
+use super::*;
+
+fn call(command_line: &str) -> Call {
+    Call { words: command_line.split(' ').map(OsString::from).collect(), environment: Vec::new() }
+}
+
+fn permissions(call: &Call) -> Vec<(String, Permission)> {
+    path_args(call).into_iter().map(|arg| (arg.path.to_string_lossy().into_owned(), arg.permission)).collect()
+}
+
+#[test]
+fn every_file_argument_syntax_is_recognized() {
+    for (command_line, expected) in [
+        ("rmq render -f a.yaml", &[("a.yaml", Permission::Read)][..]),
+        ("rmq render mq -fa.yaml -f=b.yaml", &[("a.yaml", Permission::Read), ("b.yaml", Permission::Read)]),
+        (
+            "rmq render -qf a.yaml --values b --values=c",
+            &[("a.yaml", Permission::Read), ("b", Permission::Read), ("c", Permission::Read)],
+        ),
+        ("rmq -q --message-format json render -f ../a", &[("../a", Permission::Read)]),
+        (
+            "rmq images --set-file a=p1,b={p2,p3}",
+            &[("p1", Permission::Read), ("p2", Permission::Read), ("p3", Permission::Read)],
+        ),
+        ("rmq render --output-dir out", &[("out", Permission::WriteDirectory)]),
+        ("rmq init --name x values.yaml", &[("values.yaml", Permission::Write)]),
+        ("rmq init -- -f", &[("-f", Permission::Write)]),
+        ("rmq coredns merge -f v Corefile", &[("v", Permission::Read), ("Corefile", Permission::Read)]),
+        ("rmq -q coredns merge mq --diff conf/Corefile -n a", &[("conf/Corefile", Permission::Read)]),
+        (
+            "rmq post-render m --config c --report r",
+            &[("m", Permission::Read), ("c", Permission::Read), ("r", Permission::Write)],
+        ),
+    ] {
+        let expected: Vec<(String, Permission)> =
+            expected.iter().map(|(path, permission)| ((*path).to_owned(), *permission)).collect();
+        assert_eq!(permissions(&call(command_line)), expected, "{command_line}");
+    }
+}
+
+#[test]
+fn other_arguments_grant_no_access() {
+    for command_line in [
+        "rmq",
+        "rmq render",
+        "rmq render -f -",
+        "rmq render mq -n a --set x=/etc/passwd --only b -o yaml",
+        "rmq render --context /etc/passwd",
+        "rmq --message-format /etc/passwd render",
+        "rmq init --registry /etc/passwd --schema /etc/passwd",
+        "rmq images /etc/passwd",
+        "rmq version /etc/passwd",
+        "rmq coredns -f /etc/passwd",
+        "rmq coredns merge /etc/passwd -",
+        "rmq coredns nothing -f /etc/passwd",
+        "rmq nothing -f /etc/passwd",
+        "rmq __complete render -f /etc/passwd",
+        "rmq render -f",
+        "rmq render --set-file a",
+    ] {
+        assert_eq!(permissions(&call(command_line)), [], "{command_line}");
+    }
+}
+
+#[test]
+fn report_variable_applies_only_to_post_render() {
+    let environment = vec![("RMQ_REPORT".into(), "r.txt".into()), ("LANG".into(), "/etc/passwd".into())];
+    let with = |command_line: &str| Call { environment: environment.clone(), ..call(command_line) };
+    assert_eq!(permissions(&with("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
+    assert_eq!(permissions(&with("rmq render")), []);
+    assert!(variables().any(|name| name == "NO_COLOR") && !variables().any(|name| name == "HOME"));
+}

@@ -1,0 +1,163 @@
+//! Which Pods a failure takes down.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Status;
+use crate::cluster::Role;
+use crate::cluster::model::{Model, Team};
+
+/// One failure of nodes and Pods.
+pub(super) struct Scenario<'a> {
+    status: &'a Status,
+    /// The failed nodes and Pods whose names are known.
+    names: &'a [String],
+    /// How many nodes fail.
+    pub(super) nodes: u32,
+    /// The role whose preferred anti-affinity the scheduler is assumed to have ignored.
+    colocated: Option<Role>,
+    /// The Pods that were down before.
+    down: BTreeSet<&'a str>,
+}
+
+/// The Pods that a Pod group has lost.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Impact {
+    /// How many this failure takes down.
+    pub(super) failed: u32,
+    /// How many were down before.
+    pub(super) down: u32,
+    /// True when the first Pod may have failed or been down.
+    pub(super) includes_first_pod: bool,
+    /// True when a node fails, and not only a Pod.
+    pub(super) is_node_failure: bool,
+}
+
+impl Impact {
+    pub(super) fn lost(self) -> u32 {
+        self.failed + self.down
+    }
+}
+
+impl<'a> Scenario<'a> {
+    /// If `names` is empty, each Pod group loses its worst nodes.
+    pub(super) fn new(
+        model: &'a Model,
+        status: &'a Status,
+        (names, nodes): (&'a [String], u32),
+        colocated: Option<Role>,
+    ) -> Self {
+        let mut scenario = Self { status, names, nodes, colocated, down: unschedulable(model, status) };
+        scenario.down.extend(status.unready.iter().map(String::as_str));
+        if status.shortfalls.is_empty() {
+            return scenario;
+        }
+        // In the worst case, the unready Pods are the ones that this failure does not affect.
+        let mut failed = BTreeSet::new();
+        failed.extend(model.teams().flat_map(|pod_group| scenario.named_pods(pod_group)).map(|(pod, _)| pod));
+        for shortfall in &status.shortfalls {
+            let pods = shortfall.candidates.iter().map(String::as_str);
+            let known = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
+            let others = pods.filter(|pod| !scenario.down.contains(pod));
+            let (affected, unaffected): (Vec<&str>, Vec<&str>) = others.partition(|pod| failed.contains(pod));
+            scenario.down.extend(unaffected.into_iter().chain(affected).take(shortfall.count.saturating_sub(known)));
+        }
+        scenario
+    }
+
+    /// Returns true when this node may be among the failed ones.
+    pub(super) fn includes(&self, node: &String) -> bool {
+        self.nodes > 0 && (self.names.is_empty() || self.names.contains(node))
+    }
+
+    /// Returns true when any Pod of a group may be on a failed node.
+    pub(super) fn may_affect_any_pod(&self, pod_group: &Team) -> bool {
+        self.nodes > 0
+            && (self.names.is_empty() || pod_placements(pod_group, self.status).all(|(_, node)| node.is_none()))
+    }
+
+    /// Returns the Pods that fail by their own name or that of their node.
+    pub(super) fn named_pods<'t>(
+        &'t self,
+        pod_group: &'a Team,
+    ) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + 't {
+        pod_placements(pod_group, self.status)
+            .filter(|(pod, node)| self.is_named(pod) || node.is_some_and(|it| self.is_named(it)))
+    }
+
+    fn is_named(&self, name: &str) -> bool {
+        self.names.iter().any(|known| known == name)
+    }
+
+    /// Returns the worst-case impact on a Pod group.
+    pub(super) fn impact(&self, pod_group: &Team, role: Role) -> Impact {
+        let is_ignored = self.colocated == Some(role) && pod_group.circle.is_none();
+        self.impact_of(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
+    }
+
+    /// Returns the impact on a Pod group if the failed nodes run only other groups.
+    pub(super) fn impact_without_node_failure(&self, pod_group: &Team) -> Impact {
+        self.impact_of(0, pod_group, pod_group.is_apart)
+    }
+
+    fn impact_of(&self, nodes: u32, pod_group: &Team, has_anti_affinity: bool) -> Impact {
+        let (mut impact, mut unplaced, mut per_node) = (Impact::default(), 0, BTreeMap::new());
+        for (index, (pod, node)) in pod_placements(pod_group, self.status).enumerate() {
+            let is_on_failed_node = node.is_some_and(|node| self.is_named(node));
+            if self.down.contains(pod) {
+                impact.down += 1;
+            } else if is_on_failed_node || self.is_named(pod) {
+                impact.failed += 1;
+                impact.is_node_failure |= is_on_failed_node;
+            } else {
+                match node {
+                    _ if nodes == 0 => continue,
+                    None => unplaced += 1,
+                    Some(node) if self.names.is_empty() => *per_node.entry(node).or_insert(0u32) += 1,
+                    Some(_) => continue,
+                }
+                impact.is_node_failure = true;
+            }
+            impact.includes_first_pod |= index == 0;
+        }
+        for _ in 0..nodes {
+            let fullest = per_node.values_mut().max();
+            impact.failed += fullest.map_or(0, std::mem::take);
+        }
+        impact.failed += if has_anti_affinity { nodes.min(unplaced) } else { unplaced };
+        impact
+    }
+}
+
+/// Returns each Pod with its node, where the live status or the manifests name it.
+pub(super) fn pod_placements<'a>(
+    pod_group: &'a Team,
+    status: &'a Status,
+) -> impl Iterator<Item = (&'a str, Option<&'a str>)> {
+    let node = |index: usize, pod| status.placement.get(pod).or(pod_group.nodes.get(index)).map(String::as_str);
+    pod_group.pods.iter().enumerate().map(move |(index, pod)| (pod.as_str(), node(index, pod)))
+}
+
+/// Returns the Pod groups that never run two Pods on one node.
+pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator<Item = &Team> {
+    let brokers = model.brokers.iter().flat_map(|brokers| &brokers.teams);
+    let strict = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
+    let others = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));
+    strict.filter(|pod_group| pod_group.is_apart).chain(others.filter(|pod_group| pod_group.circle.is_some()))
+}
+
+/// Returns the Pods that stay Pending: they are restricted to a node on which anti-affinity admits only one of them.
+pub(super) fn unschedulable<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
+    let mut pending = BTreeSet::new();
+    for pod_group in groups_with_required_anti_affinity(model)
+        .filter(|pod_group| pod_group.pods.iter().all(|pod| !status.placement.contains_key(pod)))
+    {
+        let mut occupied = BTreeSet::new();
+        let later = pod_group.pods.iter().zip(&pod_group.nodes).filter(|(_, node)| !occupied.insert(node.as_str()));
+        pending.extend(later.map(|(pod, _)| pod.as_str()));
+    }
+    pending
+}
+
+pub(super) fn count(number: usize) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
+}
