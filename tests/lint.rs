@@ -3,8 +3,6 @@
 #![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-mod known;
-
 use std::fs;
 use std::path::Path;
 
@@ -25,7 +23,7 @@ fn findings(name: &str, text: &str) -> Vec<String> {
         .findings
         .iter()
         .map(|finding| {
-            known::assert_said_in_chinese(finding);
+            support::chinese::assert_translated(finding);
             let at = finding.location.unwrap();
             let line = sources.get(at.source).unwrap().position(u32::try_from(at.span.range().start).unwrap()).line;
             format!("{} {} | {}", finding.severity.word(), finding.code, text.lines().nth(line - 1).unwrap().trim())

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use rmq::analysis::lint::{CODES, MODEL_RULES};
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::diagnostic::{Code, Diagnostic};
+use support::chinese::assert_translated;
 
 use crate::call::{names, path, read};
 use crate::fixtures::{RULES_DIRECTORY, directory, render_bad_fixtures};
-use crate::known::assert_said_in_chinese;
 
 const MANIFEST_RULE_FILES: [&str; 3] = ["doc.md", "doc.zh.md", "mod.rs"];
 const MODEL_RULE_FILES: [&str; 6] = ["mod.rs", "doc.md", "doc.zh.md", "bad.yaml", "bad.snap", "good.yaml"];
@@ -108,7 +108,7 @@ fn findings_are_well_formed() {
 
 /// Asserts the style of a finding: lower-case start, no final period, no code, a help text, and a Chinese translation.
 pub(crate) fn assert_form(finding: &Diagnostic, case: &str) {
-    assert_said_in_chinese(finding);
+    assert_translated(finding);
     let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));
     for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {
         let begins_well = text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');

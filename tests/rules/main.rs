@@ -15,8 +15,6 @@ mod fixtures;
 mod flips;
 mod growth;
 mod ignored;
-#[path = "../known/mod.rs"]
-mod known;
 mod manifests;
 mod messages;
 mod node_ports;

@@ -6,9 +6,9 @@ use rmq::cluster::reach::{Position, Verdict};
 use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 use rmq::values::Input;
+use support::chinese::assert_translated;
 
 use crate::call::read;
-use crate::known::assert_said_in_chinese;
 
 /// Returns each finding as `LINE SEVERITY[CODE] MESSAGE; NOTES; HELP`.
 pub(crate) fn findings(files: &[(&str, &str)]) -> Vec<String> {
@@ -16,7 +16,7 @@ pub(crate) fn findings(files: &[(&str, &str)]) -> Vec<String> {
     let files: Vec<_> = files.iter().map(|(name, text)| sources.add(*name, *text)).collect();
     let linted = pipeline::lint(&sources, &files);
     let lines = linted.findings.iter().map(|finding| {
-        assert_said_in_chinese(finding);
+        assert_translated(finding);
         let line = finding.location.map_or(0, |at| sources.get(at.source).unwrap().position(at.span.start).line);
         let texts = [&finding.message].into_iter().chain(&finding.notes).chain(&finding.help);
         let texts: Vec<&str> = texts.map(String::as_str).collect();

@@ -1,14 +1,15 @@
 //! Rendered objects that exceed the size limits of Kubernetes.
 
+use support::chinese::assert_translated;
+
 use crate::call::render;
-use crate::known::assert_said_in_chinese;
 
 /// Returns the severity of RMQ023, and whether there is a result.
 fn outcome(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);
     (
-        finding.inspect(|finding| assert_said_in_chinese(finding)).map(|finding| finding.severity.word()),
+        finding.inspect(|finding| assert_translated(finding)).map(|finding| finding.severity.word()),
         outcome.manifests.is_some(),
     )
 }

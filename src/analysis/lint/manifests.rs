@@ -70,12 +70,8 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
                 }
             }
             Check::File(check) => {
-                findings.extend(
-                    settings()
-                        .filter(|file| file.completeness != Completeness::PerPod)
-                        .chain(&per_pod)
-                        .filter_map(check),
-                );
+                let single_files = settings().filter(|file| file.completeness != Completeness::PerPod);
+                findings.extend(single_files.chain(&per_pod).filter_map(check));
             }
             Check::Line(check) => {
                 for file in settings() {
@@ -93,13 +89,10 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
                 }
             }
             Check::Workload(check) => {
-                findings.extend(
-                    context
-                        .inventory
-                        .workloads
-                        .iter()
-                        .filter_map(|workload| check(context, workload, context.object(&workload.place)?)),
-                );
+                for workload in &context.inventory.workloads {
+                    findings
+                        .extend(context.object(&workload.place).and_then(|object| check(context, workload, object)));
+                }
             }
             Check::Service(check) => findings.extend(context.services().filter_map(|service| check(context, service))),
             Check::Port(check) => {

@@ -90,7 +90,7 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
     let pod = name.pod.unwrap_or(name.service);
-    if !name.pod.is_some() && context.service(None, pod).is_some() {
+    if name.pod.is_none() && context.service(None, pod).is_some() {
         return None;
     }
     let (set, _) = pod.rsplit_once('-')?;

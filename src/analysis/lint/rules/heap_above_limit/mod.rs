@@ -1,4 +1,4 @@
-//! A JVM that needs more memory than its container's limit, so it is OOMKilled under load.
+//! A JVM that needs more memory than its container's limit, so it is `OOMKilled` under load.
 //!
 //! Sources:
 //! - apache/rocketmq-operator#19 and apache/rocketmq-operator#84, brokers that were killed this way.

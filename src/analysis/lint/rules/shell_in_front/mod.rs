@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Detects a script that ends in `tail` or `sleep`, so the container outlives its server.
 fn check_lingering_shell(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    if !server.program().is_some_and(|program| !program.is_last) {
+    if server.program().is_none_or(|program| program.is_last) {
         return None;
     }
     let commands = shell::read(server.shell_script()?).commands;

@@ -76,7 +76,7 @@ fn check_store(context: &LintContext<'_>, storage: &Storage<'_>, server: &Server
     } else {
         // `rmq` omits `fsGroup` only where the platform assigns it, and a ready Pod has written to its volume.
         let ready = server.object.get("status").and_then(|status| status.get("readyReplicas")?.as_word());
-        if server.is_rendered() || !ready.is_none_or(|count| count == "0") {
+        if server.is_rendered() || ready.is_some_and(|count| count != "0") {
             return None;
         }
         let message =
