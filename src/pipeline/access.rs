@@ -1,4 +1,7 @@
 //! How clients connect to a cluster that values or manifests describe.
+//!
+//! [`Access`] lists the endpoints. From it follow a [`Reach`](crate::cluster::reach::Reach), the verdict for one
+//! client, and each [`Address`](crate::clients::addresses::Address), a row of the address table.
 
 use super::input_kind::{InputKind, classify_inputs, several_clusters_warning};
 use super::lint;

@@ -57,8 +57,8 @@ fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> 
 }
 
 /// Returns the warning that only one of several clusters is described.
-pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], shown: &Identity) -> Diagnostics {
-    let message = say!("the input has {} independent clusters: showing {}", clusters.len(), shown);
+pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], selected: &Identity) -> Diagnostics {
+    let message = say!("the input has {} independent clusters: showing {}", clusters.len(), selected);
     let warning =
         Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(say!("select a cluster with `-n` or its name"));
     if clusters.len() > 1 { warning.into() } else { Diagnostics::new() }

@@ -167,7 +167,7 @@ impl Files {
             entries.map(move |entry| file(field, entry))
         };
         let mut files: Vec<File> = ["data", "binaryData"].into_iter().flat_map(files_of).collect();
-        files.sort_by(|one, other| (&one.key, &one.text).cmp(&(&other.key, &other.text)));
+        files.sort_by(|left, right| (&left.key, &left.text).cmp(&(&right.key, &right.text)));
         Self { name: map.identity.name.clone(), files }
     }
 

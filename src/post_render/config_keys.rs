@@ -200,12 +200,12 @@ fn choose_action(table: Table, kind: ConfigFile, is_exact: bool, version: Versio
 }
 
 fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) -> Sentence {
-    let known: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
+    let candidates: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
     let reason = match table.absence(kind, name) {
         Some(absence) => say!("`{}` {}", name, checks::absent(absence)),
         None => say!("{} does not read `{}`", version, name),
     };
-    match nearest(name, known) {
+    match nearest(name, candidates) {
         Some(suggestion) => say!("{}, taken out (did you mean `{}`?)", reason, suggestion),
         None => say!("{}, taken out", reason),
     }

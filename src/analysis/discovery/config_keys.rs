@@ -81,7 +81,7 @@ pub(crate) fn entries(inventory: &Found, sources: &Sources, component: &Part) ->
 /// Returns the entries of one config file.
 pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntry> {
     let text = &file.text;
-    let lines = text.location.map(|whole| line_locations(sources, whole)).unwrap_or_default();
+    let lines = text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
     let entry = |(line, key, value): (usize, String, String)| {
         let location = lines.get(line - 1).copied().or(text.location);
         let located = Fact { location, section: None, ..text.with(()) };
@@ -92,7 +92,7 @@ pub(crate) fn entries_of(sources: &Sources, file: &ConfigText) -> Vec<ConfigEntr
 
 /// Translates offsets in the text of a config file to locations in the input that holds the file.
 pub(crate) struct Locator {
-    whole: Option<Location>,
+    text_location: Option<Location>,
     /// Each line without its indentation: its offset in the text, and its location. Empty for a quoted scalar.
     lines: Vec<(usize, Location)>,
 }
@@ -104,22 +104,23 @@ impl Locator {
             next += line.len();
             next - line.trim_start().len()
         });
-        let located = file.text.location.map(|whole| line_locations(sources, whole)).unwrap_or_default();
-        // YAML has line breaks besides `\n`, with which the lines of the input are not those of the text.
+        let located =
+            file.text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
+        // YAML has line breaks besides `\n`, so the lines of the input may not match those of the text.
         let is_aligned = file.text.lines().zip(&located).all(|(line, at)| sources.slice(*at) == Some(line.trim()));
-        Self { whole: file.text.location, lines: starts.zip(located).filter(|_| is_aligned).collect() }
+        Self { text_location: file.text.location, lines: starts.zip(located).filter(|_| is_aligned).collect() }
     }
 
     /// Returns the location of a line, counted from 1.
     pub(crate) fn line(&self, number: usize) -> Option<Location> {
-        self.lines.get(number.saturating_sub(1)).or(self.lines.last()).map(|(_, line)| *line).or(self.whole)
+        self.lines.get(number.saturating_sub(1)).or(self.lines.last()).map(|(_, line)| *line).or(self.text_location)
     }
 
     /// Returns the location of a span of the text, up to the end of its first line.
     pub(crate) fn span(&self, span: Span) -> Option<Location> {
         let Range { start, end } = span.range();
         let index = self.lines.partition_point(|(first, line)| first + line.span.range().len() < start);
-        let Some((first, line)) = self.lines.get(index).or(self.lines.last()) else { return self.whole };
+        let Some((first, line)) = self.lines.get(index).or(self.lines.last()) else { return self.text_location };
         let translate =
             |offset: usize| (line.span.range().start + offset).saturating_sub(*first).min(line.span.range().end);
         Some(Location { span: Span::new(translate(start), translate(end)), ..*line })
@@ -127,16 +128,16 @@ impl Locator {
 }
 
 /// Returns the location of each line of a whole file or a literal block scalar; empty for any other scalar style.
-fn line_locations(sources: &Sources, whole: Location) -> Vec<Location> {
-    let Some(source) = sources.get(whole.source) else { return Vec::new() };
-    let is_file = whole.span.range() == (0..source.text.len());
-    let text = source.text.get(whole.span.range()).unwrap_or_default();
+fn line_locations(sources: &Sources, text_location: Location) -> Vec<Location> {
+    let Some(source) = sources.get(text_location.source) else { return Vec::new() };
+    let is_file = text_location.span.range() == (0..source.text.len());
+    let text = source.text.get(text_location.span.range()).unwrap_or_default();
     let (header, lines) = if is_file { ("|", text) } else { text.split_once('\n').unwrap_or_default() };
-    let mut next = whole.span.range().end - lines.len();
+    let mut next = text_location.span.range().end - lines.len();
     let locate = |line: &str| {
         let start = next + line.len() - line.trim_start().len();
         next += line.len();
-        Location { source: whole.source, span: Span::new(start, start + line.trim().len()) }
+        Location { source: text_location.source, span: Span::new(start, start + line.trim().len()) }
     };
     if header.starts_with('|') { lines.split_inclusive('\n').map(locate).collect() } else { Vec::new() }
 }

@@ -74,7 +74,7 @@ pub(super) enum ConfigArg {
 }
 
 const IN_IMAGE: &str = "it is a file of the image";
-const MADE_ELSEWHERE: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
+const IN_OTHER_VOLUME: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
 
 /// The Pod that a container belongs to.
 #[derive(Clone, Copy)]
@@ -137,7 +137,7 @@ impl Container {
         let target = |program: &Program| container.target(program, &variables, pod.volumes);
         let targets: Vec<ConfigArg> = container.start.programs.iter().map(target).collect();
         container.targets = if targets.is_empty() { vec![container.default_target()] } else { targets };
-        if container.targets.contains(&ConfigArg::Unknown(MADE_ELSEWHERE)) {
+        if container.targets.contains(&ConfigArg::Unknown(IN_OTHER_VOLUME)) {
             container.init_mounts =
                 pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
         }
@@ -254,7 +254,7 @@ impl Container {
                 let keys = maps.iter().filter_map(|map| Some((map.name.clone(), map.key(&file)?.to_owned())));
                 ConfigArg::Keys(keys.collect())
             }
-            Mounted::Volume(_) => ConfigArg::Unknown(MADE_ELSEWHERE),
+            Mounted::Volume(_) => ConfigArg::Unknown(IN_OTHER_VOLUME),
             Mounted::Image if program.role == Role::Broker && !is_prepared && layout::is_shipped(&path) => {
                 ConfigArg::Shipped
             }

@@ -27,7 +27,7 @@ pub(super) struct Files<'a> {
 /// The namespace and name of a `ConfigMap`, with the keys that a mount exposes; `None` for all keys.
 type MountedKeys = (Option<String>, String, Option<Vec<String>>);
 
-/// The mounts of a container, with the indexes of its config files in [`Files::telling`].
+/// The mounts of a container, with the indexes of its config files in [`Files::candidates`].
 type CachedMounts = (Vec<MountedKeys>, Vec<(usize, usize)>);
 
 impl<'a> Files<'a> {

@@ -13,7 +13,7 @@ use crate::k8s::documents::Identity;
 /// Lookup tables into [`Found`], built on the first query.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
-    /// Workloads by their [`words`].
+    /// Workloads by their [`lookup_keys`].
     workloads: ByNamespace,
     /// Workloads by their broker group. Of a duplicated workload, only the first is listed.
     groups: ByNamespace,
@@ -308,10 +308,10 @@ impl Found {
 
     /// Returns the Services that select Pods of the workload.
     pub fn services_of<'a>(&'a self, workload: &'a Workload) -> impl Iterator<Item = &'a Service> {
-        self.selecting(&self.index().services, workload, lookup_keys(workload))
+        self.selecting_services(&self.index().services, workload, lookup_keys(workload))
     }
 
-    fn selecting<'a>(
+    fn selecting_services<'a>(
         &'a self,
         services: &'a ByNamespace,
         workload: &'a Workload,
@@ -324,7 +324,7 @@ impl Found {
 
     /// Returns a NodePort or `LoadBalancer` Service for the workload, preferring one that selects only this Pod.
     pub fn outside_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
-        let external = |keys| self.selecting(&self.index().external, workload, keys);
+        let external = |keys| self.selecting_services(&self.index().external, workload, keys);
         let mut per_pod = external(vec![label_key(POD_NAME, &workload.identity.name)]);
         per_pod
             .find(|service| service.ordinal(workload) == Some(ordinal))

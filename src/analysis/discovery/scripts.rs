@@ -118,10 +118,11 @@ fn entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigE
     {
         return None;
     }
-    let location = script.location.map(|whole| {
-        let offset = sources.text(whole.source).get(whole.span.range()).and_then(|text| text.find(line));
-        let start = offset.map(|start| whole.span.range().start + start);
-        start.map_or(whole, |start| Location { span: Span::new(start, start + line.len()), ..whole })
+    let location = script.location.map(|text_location| {
+        let offset =
+            sources.text(text_location.source).get(text_location.span.range()).and_then(|text| text.find(line));
+        let start = offset.map(|start| text_location.span.range().start + start);
+        start.map_or(text_location, |start| Location { span: Span::new(start, start + line.len()), ..text_location })
     });
     let located = Fact { location, ..script.with(()) };
     Some(ConfigEntry { key: located.with(key.to_owned()), value: located.with(value.to_owned()) })

@@ -216,7 +216,7 @@ impl<'a> Store<'a> {
             VolumeSource::Remote => format!("remote/{}", volume.address),
             VolumeSource::ConfigMaps(_) | VolumeSource::EmptyDir | VolumeSource::Other => return None,
         };
-        let (sub_path, rest) = (mount.sub_path.as_deref().unwrap_or("."), volume::below(&mount.path, directory)?);
+        let (sub_path, rest) = (mount.sub_path.as_deref().unwrap_or("."), volume::relative_to(&mount.path, directory)?);
         volume::absolute(&format!("/{disk}/{sub_path}/{rest}"), None)
     }
 

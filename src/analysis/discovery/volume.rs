@@ -119,7 +119,7 @@ impl ConfigMapSource {
         if self.items.is_empty() {
             return (!sub_path.is_empty()).then(|| vec![sub_path]);
         }
-        let items = self.items.iter().filter(|(_, file)| sub_path.is_empty() || below(sub_path, file).is_some());
+        let items = self.items.iter().filter(|(_, file)| sub_path.is_empty() || relative_to(sub_path, file).is_some());
         Some(items.map(|(key, _)| key.as_str()).collect())
     }
 }
@@ -201,7 +201,7 @@ pub fn mounts(container: &Node, expanded: impl Fn(&str) -> String) -> Vec<Mount>
             volume: text("name")?.to_owned(),
             // The kubelet resolves a relative path against the root.
             path: absolute(text("mountPath")?, Some(""))?,
-            sub_path: sub_path.map(|path| trimmed(&path).to_owned()).filter(|path| !path.is_empty()),
+            sub_path: sub_path.map(|path| trim_trailing_slashes(&path).to_owned()).filter(|path| !path.is_empty()),
             is_read_only: mount.get("readOnly").is_some_and(|flag| flag.value == true.into()),
             location: mount.location,
         })
@@ -209,18 +209,18 @@ pub fn mounts(container: &Node, expanded: impl Fn(&str) -> String) -> Vec<Mount>
     mounts.iter().filter_map(mount).collect()
 }
 
-fn trimmed(path: &str) -> &str {
+fn trim_trailing_slashes(path: &str) -> &str {
     if path == "/" { path } else { path.trim_end_matches('/') }
 }
 
 /// Returns the mount that contains a path: the one with the longest matching prefix.
 pub fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
-    let contains_path = |mount: &&Mount| below(&mount.path, path).is_some();
+    let contains_path = |mount: &&Mount| relative_to(&mount.path, path).is_some();
     mounts.iter().filter(contains_path).max_by_key(|mount| mount.path.len())
 }
 
 /// Returns a path relative to a directory that contains it; empty for the directory itself.
-pub(super) fn below<'a>(directory: &str, path: &'a str) -> Option<&'a str> {
+pub(super) fn relative_to<'a>(directory: &str, path: &'a str) -> Option<&'a str> {
     let rest = path.strip_prefix(directory.trim_end_matches('/'))?;
     if rest.is_empty() { Some(rest) } else { rest.strip_prefix('/') }
 }
@@ -229,7 +229,7 @@ pub(super) fn below<'a>(directory: &str, path: &'a str) -> Option<&'a str> {
 pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> Mounted<'a> {
     let Some(mount) = mount_of(mounts, path) else { return Mounted::Image };
     let Some(volume) = volumes.iter().find(|volume| volume.name == mount.volume) else { return Mounted::Image };
-    let rest = below(&mount.path, path).unwrap_or_default();
+    let rest = relative_to(&mount.path, path).unwrap_or_default();
     let segments = [mount.sub_path.as_deref().unwrap_or_default(), rest];
     let in_volume: Vec<&str> = segments.into_iter().filter(|segment| !segment.is_empty()).collect();
     match &volume.source {
