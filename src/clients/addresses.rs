@@ -1,4 +1,4 @@
-//! Every address at which a cluster answers: what stands in a firewall ticket.
+//! Lists every address and port of a cluster, as needed for firewall rules.
 
 use serde::Serialize;
 
@@ -11,21 +11,21 @@ use crate::diagnostic::shell::shell_word;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Address {
-    /// The component, by the word of its label.
+    /// The value of the label `app.kubernetes.io/component`.
     pub component: &'static str,
-    /// The Pod, or the Service where any of its Pods answers.
+    /// The name of the Pod, or of the Service if any of its Pods can serve the request.
     pub name: String,
     /// Host and port inside the Kubernetes cluster.
     pub inside: String,
-    /// Host and port that are dialled outside; absent where nobody outside may come in.
+    /// The host and port for external clients; `None` if the port is not exposed to them.
     pub outside: Option<String>,
-    /// The node, or the Service with its load balancer, at which the firewall must let them in.
+    /// The node or load balancer on which the firewall must allow the traffic.
     pub node: Option<AtNode>,
-    /// Who connects.
+    /// The components or clients that connect.
     pub source: &'static str,
-    /// What for.
+    /// The purpose of the connection.
     pub purpose: &'static str,
-    /// A shell line that tells whether the port is open from where it is run.
+    /// A shell command that tests whether the port is reachable.
     pub test: String,
 }
 
@@ -33,13 +33,13 @@ pub struct Address {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AtNode {
-    /// Its name.
+    /// The name of the node or the Service.
     pub name: String,
-    /// Its address as the values give it.
+    /// The address, as specified in the values.
     pub address: String,
     /// The TCP port.
     pub port: u32,
-    /// False for a load balancer.
+    /// True for a node; false for a load balancer.
     #[serde(skip)]
     pub is_node: bool,
 }
@@ -49,7 +49,7 @@ pub fn addresses(access: &Access) -> Vec<Address> {
     access.endpoints.iter().chain(&access.services).flat_map(|endpoint| of(access, endpoint)).collect()
 }
 
-/// Who connects to a port, and what for.
+/// The source and the purpose of connections to a port.
 type Use = (&'static str, &'static str);
 
 const ROUTES: Use = ("clients, brokers, console", "tells where brokers are");
@@ -96,13 +96,13 @@ fn of(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let (outside, main) = (endpoint.outside.as_ref(), inside(main_use(endpoint), endpoint.port));
     let mut all = vec![match outside {
         Some(outside) => {
-            // Name servers are given to clients by their addresses; brokers name themselves.
+            // Clients are configured with name server addresses, but brokers advertise their own host.
             let host = if endpoint.role == Role::Broker { outside.host() } else { &outside.address };
             main.at(host, outside, outside.port)
         }
         None => main,
     }];
-    // In the network of their nodes brokers have no other way to each other.
+    // On the host network, brokers reach each other only through node addresses.
     let is_on_nodes = access.external.is_on_host_network();
     all.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
         let (wanted, is_outside) = match listener {

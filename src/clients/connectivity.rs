@@ -1,4 +1,4 @@
-//! Whether clients can connect: the addresses of a cluster, with everything in its manifests that stops a connection.
+//! Whether clients can connect: the addresses of a cluster, and everything in its manifests that blocks a connection.
 
 use serde::Serialize;
 
@@ -18,7 +18,7 @@ const MAX_OBJECTS: usize = 5;
 pub struct Connectivity {
     /// The addresses.
     pub access: Access,
-    /// In the order of [`POSITIONS`].
+    /// The obstacles for each position, in the order of [`POSITIONS`].
     pub(crate) obstacles: [Obstacles; 4],
     pub(crate) assumptions: Assumptions,
 }
@@ -49,7 +49,7 @@ pub struct Answer {
     /// True if the reason applies to only some Pods.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_partial: bool,
-    /// What the reason has replaced and clients still need to know.
+    /// The reason or remedy that an obstacle has replaced, if clients still need to know it.
     #[serde(skip)]
     pub(crate) context: Option<Said>,
 }

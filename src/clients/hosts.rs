@@ -1,4 +1,4 @@
-//! Lines for the hosts file of a machine outside: every name leads to the address of a node.
+//! Hosts file entries for external clients, which map each advertised name to a node's address.
 
 use std::net::Ipv4Addr;
 use std::ops::Range;
@@ -12,7 +12,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
 use crate::macros::words;
 
 words! {
-    /// Whose hosts file it is.
+    /// The operating system of the client machine.
     Os {
         /// Linux.
         Linux = "linux",
@@ -24,7 +24,7 @@ words! {
 }
 
 impl Os {
-    /// Returns where its hosts file is.
+    /// Returns the path of the hosts file.
     pub fn path(self) -> &'static str {
         match self {
             Self::Linux | Self::Macos => "/etc/hosts",
@@ -32,7 +32,7 @@ impl Os {
         }
     }
 
-    /// Returns what makes it read a changed file at once; Linux reads it at every question.
+    /// Returns the command that flushes the DNS cache. Linux needs none: it reads the file at every lookup.
     fn flush(self) -> Option<&'static str> {
         match self {
             Self::Linux => None,
@@ -49,20 +49,20 @@ impl Os {
     }
 }
 
-/// Whether lines stand between markers, so that they can be found again.
+/// Whether the entries are wrapped in markers, so that `rmq` can find them again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// Lines alone.
+    /// Entries without markers.
     Lines,
-    /// Lines between markers.
+    /// Entries between markers.
     Block,
 }
 
-/// Returns the lines for the hosts file of a machine outside, comments first.
+/// Returns the hosts file entries for an external machine, preceded by comments.
 ///
 /// # Errors
 ///
-/// RMQ029 when there is no name to resolve; RMQ030 when the values give a node by name.
+/// RMQ029 if there is no name to resolve; RMQ030 if a node's address is a host name.
 pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
     let mut head = vec![format!("{}, for {}", title(&cluster.release), os.path())];
     head.extend(os.flush().map(|command| format!("# read at once after: {command}")));
@@ -73,12 +73,12 @@ pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics
     })
 }
 
-/// Returns a hosts file with the lines of the cluster in it, at their place or at its end.
+/// Returns a hosts file with the cluster's entries updated in place, or appended.
 ///
 /// # Errors
 ///
-/// Those of [`lines`]; RMQ035 when a line that is not ours leads one of the names elsewhere; RMQ036 when one of the
-/// markers is alone; RMQ007 for what is no hosts file.
+/// Those of [`lines`]; RMQ035 if an unmanaged line maps one of the names to another address; RMQ036 for an unmatched
+/// marker; RMQ007 if the input is not a hosts file.
 pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
     let records = addressed(cluster)?;
     let text = readable(sources, file)?;
@@ -94,11 +94,11 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
     markers.put(text, &lines).map_err(|marker| broken_marker(file, &marker, &markers))
 }
 
-/// Returns a hosts file without the lines of the cluster.
+/// Returns a hosts file with the cluster's entries removed.
 ///
 /// # Diagnostics
 ///
-/// RMQ036 when one of the markers is alone, and as a note when there are no lines; RMQ007 for what is no hosts file.
+/// RMQ036 for an unmatched marker, or as an info if there are no entries; RMQ007 if the input is not a hosts file.
 pub fn take_out(cluster: &Access, sources: &Sources, file: SourceId) -> Report<String> {
     let markers = Markers::of(&cluster.release);
     let text = match readable(sources, file) {
@@ -112,7 +112,7 @@ pub fn take_out(cluster: &Access, sources: &Sources, file: SourceId) -> Report<S
     Report::from(markers.take_out(text).map_err(|marker| broken_marker(file, &marker, &markers))).after(found)
 }
 
-/// Returns the text of a hosts file, unless no system would read it as one.
+/// Returns the text of a hosts file. Rejects NUL bytes and bare carriage returns.
 fn readable(sources: &Sources, file: SourceId) -> Result<&str, Diagnostics> {
     let text = sources.text(file);
     let is_strange =
@@ -131,7 +131,8 @@ fn entry((address, record): &(Ipv4Addr, Record)) -> String {
     format!("{address} {}", record.name)
 }
 
-/// Finds a name of ours that a line of somebody else leads elsewhere: resolvers take the first line, or all of them.
+/// Reports an unmanaged line that maps one of the names to another address. Resolvers use the first matching line, or
+/// all of them.
 fn conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
     let mut words = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
     let address = words.next()?.trim_start_matches('\u{feff}');

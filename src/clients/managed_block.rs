@@ -1,27 +1,27 @@
-//! The lines that `rmq` has added to a file of others for one cluster, between two markers by which it finds them again.
+//! Managed blocks: the lines that `rmq` adds to a user's file for one cluster, between two marker comments.
 //!
-//! **Invariant:** outside of the markers no byte changes; taking away what was put in gives the text as it was.
+//! **Invariant:** no byte outside the markers changes, and removing a block restores the original text.
 
 use std::ops::Range;
 
 use crate::cluster::Release;
 use crate::diagnostic::{Diagnostic, code, say};
 
-/// The two lines around the stretch of one cluster, both comments by `#`.
+/// The two `#` comment lines that delimit a cluster's managed block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Markers {
     begin: String,
     end: String,
 }
 
-/// Where the stretch of a cluster stands.
+/// The location of a cluster's managed block in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stretch {
-    /// Nowhere.
+    /// The text has no such block.
     Nowhere,
-    /// The bytes from the start of the first marker's line to behind the line end of the last one's.
+    /// The byte range of the block, including both marker lines and the final line break.
     At(Range<usize>),
-    /// The marker at these bytes has no partner, or stands twice: somebody edited it.
+    /// The marker in this byte range is unmatched or duplicated, after a manual edit.
     Broken(Range<usize>),
 }
 
@@ -32,56 +32,56 @@ impl Markers {
         Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
     }
 
-    /// Returns what is said when a text has no lines of the cluster to take out.
+    /// Returns the diagnostic for removing a block that does not exist.
     pub fn nothing_to_take_out(&self) -> Diagnostic {
         let message = say!("there are no lines of this cluster to take out: no line `{}`", self.begin);
         let help = "give the name and the namespace with which they were put in";
         Diagnostic::info(code::BROKEN_MARKERS, message).help(help)
     }
 
-    /// Returns the first line.
+    /// Returns the opening marker.
     pub fn begin(&self) -> &str {
         &self.begin
     }
 
-    /// Returns the last line.
+    /// Returns the closing marker.
     pub fn end(&self) -> &str {
         &self.end
     }
 
-    /// Returns lines between the markers, each with this indentation and line end.
+    /// Wraps lines in the markers, and applies this indentation and line ending to each line.
     pub fn around(&self, lines: &[String], indent: &str, line_end: &str) -> String {
         let all = [&self.begin].into_iter().chain(lines).chain([&self.end]);
         all.flat_map(|line| [if line.is_empty() { "" } else { indent }, line, line_end]).collect()
     }
 
-    /// Returns the text with these lines between the markers: in place of those that are there, else at the end.
+    /// Returns the text with the managed block replaced by these lines, or appended if there is none.
     ///
     /// # Errors
     ///
-    /// The bytes of a marker that somebody has moved, doubled or left alone.
+    /// The byte range of a misplaced, duplicated or unmatched marker.
     pub fn put(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
         let line_end = line_end(text);
         let ours = self.around(lines, "", line_end);
         let old = self.range(text)?.unwrap_or(text.len()..text.len());
         let (before, after) = (text.get(..old.start).unwrap_or(text), text.get(old.end..).unwrap_or(""));
         let is_open = !before.is_empty() && !before.ends_with('\n');
-        // A text without a line end at its end stays one, so that the lines can be taken out again.
+        // Preserve a missing final line break, so that removing the block restores the original text.
         let keeps_open = is_open || (after.is_empty() && !text.is_empty() && !text.ends_with('\n'));
         let ours = if keeps_open { ours.trim_end_matches(['\r', '\n']) } else { &ours };
         Ok([before, if is_open { line_end } else { "" }, ours, after].concat())
     }
 
-    /// Returns the text without the lines between the markers, and without these: what it was before [`Self::put`].
+    /// Returns the text without the managed block and its markers, which undoes [`Self::put`].
     ///
     /// # Errors
     ///
-    /// The bytes of a marker that somebody has moved, doubled or left alone.
+    /// The byte range of a misplaced, duplicated or unmatched marker.
     pub fn take_out(&self, text: &str) -> Result<String, Range<usize>> {
         Ok(without(text, self.range(text)?.map(|ours| with_line_end(text, ours))))
     }
 
-    /// Returns the bytes of the stretch, if there is one; as an error, those of a broken marker.
+    /// Returns the byte range of the block, if there is one. The error is the range of a broken marker.
     pub(crate) fn range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
         match self.find(text) {
             Stretch::Broken(marker) => Err(marker),
@@ -90,7 +90,7 @@ impl Markers {
         }
     }
 
-    /// Finds the stretch of the cluster in a text.
+    /// Finds the cluster's managed block in a text.
     pub fn find(&self, text: &str) -> Stretch {
         let mut open: Option<Range<usize>> = None;
         let mut whole: Option<Range<usize>> = None;
@@ -114,14 +114,15 @@ impl Markers {
     }
 }
 
-/// Returns a text without these bytes.
+/// Returns the text with a byte range removed.
 pub(crate) fn without(text: &str, ours: Option<Range<usize>>) -> String {
     let mut rest = text.to_owned();
     rest.replace_range(ours.unwrap_or(0..0), "");
     rest
 }
 
-/// Adds the line break before our lines to them, if they end a text that has no final line break: `rmq` added that one too.
+/// Extends a block's range to the preceding line break, if the block ends a text without a final line break. `rmq`
+/// added that line break too.
 pub(crate) fn with_line_end(text: &str, lines: Range<usize>) -> Range<usize> {
     if lines.end < text.len() || text.ends_with('\n') {
         return lines;
@@ -131,7 +132,7 @@ pub(crate) fn with_line_end(text: &str, lines: Range<usize>) -> Range<usize> {
     kept.len()..lines.end
 }
 
-/// Returns each line with the bytes that it takes, line end included.
+/// Returns each line with its byte range, including the line break.
 pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
     let mut start = 0;
     text.split_inclusive('\n').map(move |line| {
@@ -141,7 +142,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
     })
 }
 
-/// Returns the line end of a text: that of its first line.
+/// Returns the line ending that the first line of a text uses.
 pub fn line_end(text: &str) -> &'static str {
     match text.split_once('\n') {
         Some((first, _)) if first.ends_with('\r') => "\r\n",

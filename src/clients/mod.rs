@@ -1,4 +1,4 @@
-//! What people who connect to a cluster need: hosts lines, the table of addresses, programs that connect.
+//! Output for users of a cluster: the address table, sample clients, hosts file entries and CoreDNS configuration.
 
 pub mod addresses;
 pub mod code;

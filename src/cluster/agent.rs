@@ -4,7 +4,7 @@ use super::{Cluster, Role, naming};
 use crate::values::Mode;
 use crate::yaml::Node;
 
-/// What the agent's own JVM needs beside its heap.
+/// The memory that the agent's JVM needs in addition to its heap.
 pub(crate) const JVM_OVERHEAD_MIB: u64 = 48;
 
 /// The smallest heap that `rmq` gives the agent.
@@ -48,7 +48,7 @@ fn text<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
     node.get(key)?.as_str()
 }
 
-/// Returns `name`, with a number if it is taken. A path is also taken by a path below it.
+/// Returns `name`, with a numeric suffix if it is in use. A path also counts as in use if one of its subpaths is.
 fn unused(name: &str, taken: &[&str]) -> String {
     let is_taken = |name: &str| {
         taken.iter().filter_map(|other| other.strip_prefix(name)).any(|rest| rest.is_empty() || rest.starts_with('/'))

@@ -1,48 +1,48 @@
-//! The web console.
+//! RocketMQ Dashboard, which the values call `console`.
 
 use super::{Fact, Process};
 use crate::values::{Ingress, ServiceType};
 
-/// The web console.
+/// The settings of RocketMQ Dashboard.
 #[derive(Clone, Debug)]
 pub struct Console {
-    /// Its program.
+    /// The image, resources and Pod settings.
     pub process: Process,
-    /// How many.
+    /// The number of replicas.
     pub replicas: Fact<u32>,
-    /// The port that it listens on.
+    /// The container port.
     pub port: u16,
-    /// The kind of its Service.
+    /// The type of the Service.
     pub service: Fact<ServiceType>,
-    /// Its node port, when one was chosen.
+    /// The node port, if the values set one.
     pub node_port: Option<Fact<u16>>,
-    /// The name under which people open it, when there is one.
+    /// The Ingress, if the values set a host for it.
     pub ingress: Option<Fact<Ingress>>,
-    /// Who may sign in.
+    /// How users authenticate.
     pub login: Login,
-    /// True when it may be reached from outside without a login.
+    /// True if the user allows exposing the console without authentication.
     pub open: bool,
 }
 
 impl Console {
-    /// Returns true when people outside can open it.
+    /// Returns true if the console is exposed outside the Kubernetes cluster.
     pub fn is_outside(&self) -> bool {
         self.ingress.is_some() || *self.service != ServiceType::ClusterIp
     }
 
-    /// Returns true when a client must stay at its Pod, because only that one knows of its login.
+    /// Returns true if the console needs session affinity: replicas do not share login sessions.
     pub fn has_sessions(&self) -> bool {
         self.login != Login::Nobody && *self.replicas > 1
     }
 }
 
-/// Whom the console asks to sign in.
+/// How the console authenticates users.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Login {
-    /// Nobody: whoever reaches it may do everything.
+    /// No authentication: anyone who can reach the console has full access.
     Nobody,
-    /// The users that stand in this Secret.
+    /// The users listed in the Secret with this name.
     Users(String),
-    /// Whoever has an account of RocketMQ.
+    /// RocketMQ's ACL users.
     Accounts,
 }

@@ -1,15 +1,15 @@
-//! Who speaks TLS with whom.
+//! Which connections use TLS.
 
 use super::Cluster;
 use crate::values::Encryption;
 
 impl Cluster {
-    /// Returns true when servers let nobody in without TLS.
+    /// Returns true if servers reject connections without TLS.
     pub fn refuses_plaintext(&self) -> bool {
         self.tls.as_ref().is_some_and(|tls| tls.mode == Encryption::Required)
     }
 
-    /// Returns true when the parts of the cluster speak TLS among themselves.
+    /// Returns true if the components use TLS to connect to each other.
     pub fn speaks_tls(&self) -> bool {
         self.tls.as_ref().is_some_and(|tls| tls.mode != Encryption::Offered)
     }

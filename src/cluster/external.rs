@@ -1,32 +1,34 @@
-//! Where clients outside the Kubernetes cluster come in.
+//! How the cluster is exposed to clients outside Kubernetes.
 
 use super::{Advertised, Fact, naming};
 use crate::k8s::PortRange;
 use crate::values::{Exposure, LoadBalancer};
 
-/// How clients outside the Kubernetes cluster come in.
+/// The settings for external clients.
 #[derive(Clone, Debug)]
 pub struct External {
-    /// Where they come in.
+    /// How brokers are exposed: node ports, load balancers, the host network, or not at all.
     pub exposure: Fact<Exposure>,
-    /// What `brokerIP1` is.
+    /// The kind of address that brokers advertise as `brokerIP1`.
     pub advertise: Fact<Advertised>,
-    /// The domain behind Pod names, if names are advertised with one.
+    /// The domain appended to advertised Pod names. May be empty.
     pub domain: Fact<String>,
-    /// The node ports that the API server gives out, first and last.
+    /// The API server's node port range.
     pub node_port_range: Fact<PortRange>,
-    /// What every load balancer has.
+    /// The settings shared by all Services of type `LoadBalancer`.
     pub load_balancer: LoadBalancer,
 }
 
 impl External {
-    /// Returns true when brokers are in the network of their nodes.
+    /// Returns true if brokers use the host network.
     pub fn is_on_host_network(&self) -> bool {
         *self.exposure == Exposure::HostNetwork
     }
 
-    /// Returns true when brokers dial each other where clients outside come in: a bare name leads to the Service of the
-    /// namespace, any other advertised host to a node or a load balancer.
+    /// Returns true if brokers connect to each other through their external addresses.
+    ///
+    /// A name without a domain resolves to a Service in the namespace. Any other advertised host resolves to a node or
+    /// a load balancer.
     pub fn brokers_meet_outside(&self) -> bool {
         match *self.advertise {
             Advertised::Service => false,
@@ -35,7 +37,7 @@ impl External {
         }
     }
 
-    /// Returns where the load balancer of a Service is, as far as the values say it.
+    /// Returns the address of a Service's load balancer, if the values determine it.
     pub fn load_balancer_at(&self, service: &str) -> Option<Entrance> {
         let named = || (!self.domain.is_empty()).then(|| naming::outside(service, &self.domain));
         let address = self.load_balancer.addresses.get(service).cloned().or_else(named)?;
@@ -43,13 +45,13 @@ impl External {
     }
 }
 
-/// Where clients outside come in.
+/// An address that external clients connect to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entrance {
-    /// The node, the Service whose load balancer it is, or the Ingress.
+    /// The name of the node, the `LoadBalancer` Service or the Ingress.
     pub at: String,
-    /// IPv4, or a DNS name that leads there.
+    /// An IPv4 address or a DNS name.
     pub address: String,
-    /// False for a load balancer and for an Ingress.
+    /// True for a node; false for a load balancer or an Ingress.
     pub is_node: bool,
 }

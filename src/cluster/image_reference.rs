@@ -1,8 +1,10 @@
-//! References to images at a mirror registry.
+//! Rewrites image references for a mirror registry.
 
 pub use crate::values::schema::format::Reference;
 
-/// Returns a reference at a mirror registry in place of its own registry; without a mirror, or at it, as it is.
+/// Replaces the registry of an image reference with the mirror `registry`.
+///
+/// Returns the reference unchanged if `registry` is empty or the reference already uses it.
 pub fn mirrored(registry: &str, reference: &str) -> String {
     let registry = registry.trim_end_matches('/');
     if registry.is_empty() || behind(registry, reference).is_some() {
@@ -12,7 +14,7 @@ pub fn mirrored(registry: &str, reference: &str) -> String {
     format!("{registry}/{}", own.and_then(|own| behind(own, reference)).unwrap_or(reference))
 }
 
-/// Returns what follows a registry in a reference; nothing for one at another registry.
+/// Returns an image reference without its `registry/` prefix, or `None` if it uses another registry.
 pub fn behind<'a>(registry: &str, reference: &'a str) -> Option<&'a str> {
     reference.strip_prefix(registry)?.strip_prefix('/')
 }

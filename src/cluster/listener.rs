@@ -1,29 +1,29 @@
-//! Why the parts of RocketMQ open ports.
+//! The kinds of ports that RocketMQ components listen on.
 
 use crate::macros::words;
 
 words! {
-    /// Why a port is open, with the words for messages.
+    /// The purpose of a port, with its name in diagnostics.
     Listener {
-        /// Clients dial it.
+        /// The port that clients connect to.
         Main = "main port",
         /// The second port of a broker, for VIP channels.
         Vip = "VIP port",
-        /// Members of a static or controller group copy messages over it.
+        /// Carries replication traffic in `replicated` and `controller` mode.
         Replication = "replication port",
-        /// Members of a Raft group talk over it.
+        /// Carries traffic between the peers of a Raft group.
         Raft = "Raft port",
-        /// Brokers and controllers ask a controller over it.
+        /// Accepts requests to a controller, from brokers and other controllers.
         Controller = "controller port",
-        /// gRPC clients dial it.
+        /// The port that gRPC clients connect to.
         Grpc = "gRPC port",
-        /// Prometheus asks it.
+        /// The port that Prometheus scrapes.
         Metrics = "metrics port",
     }
 }
 
 impl Listener {
-    /// Returns true for a port that only members of the cluster use.
+    /// Returns true for a port that only RocketMQ's own servers use.
     pub fn is_internal(self) -> bool {
         matches!(self, Self::Replication | Self::Raft | Self::Controller)
     }

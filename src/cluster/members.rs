@@ -1,4 +1,4 @@
-//! Broker groups and their members.
+//! Broker groups and their replicas.
 
 use super::Listener;
 use super::{Entrance, Fact};
@@ -6,13 +6,13 @@ use crate::macros::words;
 use crate::rocketmq::ports;
 
 words! {
-    /// What `brokerIP1` is: the address that name servers hand to every client.
+    /// The kind of address in `brokerIP1`, which name servers return to every client.
     Advertised {
-        /// The Pod's full DNS name: clients inside the Kubernetes cluster only.
+        /// The Pod's FQDN, which only in-cluster clients can resolve.
         Service = "service",
-        /// The address of the member's node.
+        /// The address of the broker's node or load balancer.
         Address = "address",
-        /// The Pod's name, which inside and outside must resolve.
+        /// The Pod's name, which must resolve both inside and outside the Kubernetes cluster.
         Name = "name",
     }
 }
@@ -20,58 +20,58 @@ words! {
 /// Brokers that share one `brokerName`: a Raft group in DLedger mode.
 #[derive(Clone, Debug)]
 pub struct BrokerGroup {
-    /// The number of the group.
+    /// The index of the group, from 0.
     pub index: u32,
-    /// The StatefulSet.
+    /// The name of the StatefulSet.
     pub stateful_set: String,
     /// RocketMQ's `brokerName`, also the name of the Raft group.
     pub broker_name: Fact<String>,
-    /// How its members come to hold the same messages.
+    /// How the group replicates messages.
     pub replication: Replication,
     /// `storePathRootDir`.
     pub store_path: String,
-    /// The user and group that the processes run as.
+    /// The UID and GID that the containers run as.
     pub uid: i64,
-    /// The port over which they copy messages, if there are copies. Wider than a port, as that of a member.
+    /// The replication or Raft port; unused in standalone mode. A `u32`, like [`Member::port`].
     pub copy_port: u32,
-    /// The members, by ordinal.
+    /// The replicas, ordered by ordinal.
     pub members: Vec<Member>,
 }
 
-/// How the members of a group come to hold the same messages.
+/// How a broker group replicates messages.
 #[derive(Clone, Debug)]
 pub enum Replication {
-    /// They copy from the master that the controllers have elected.
+    /// Slaves replicate from the master that the controllers elect.
     Controller,
-    /// They copy from the first member, which is the master for ever.
+    /// Slaves replicate from the first broker, which is always the master.
     Replicated,
-    /// By Raft, with all peers: `n0-host:port;n1-host:port`.
+    /// Raft replication, with the peer list: `n0-host:port;n1-host:port`.
     Dledger(Fact<String>),
-    /// There is one member, and no copy.
+    /// A single broker without replication.
     Standalone,
 }
 
-/// One broker.
+/// One broker of a group.
 #[derive(Clone, Debug)]
 pub struct Member {
-    /// Its ordinal in the StatefulSet.
+    /// The ordinal in the StatefulSet.
     pub ordinal: u32,
-    /// Its Pod.
+    /// The name of the Pod.
     pub pod: String,
-    /// Its full DNS name inside the Kubernetes cluster.
+    /// The FQDN inside the Kubernetes cluster.
     pub fqdn: String,
     /// The advertised host.
     pub advertised: String,
-    /// Its main port. Wider than a port, so that a check can say that it is none.
+    /// The main port. A `u32`, so that a check can report a number above 65535.
     pub port: u32,
-    /// The index of its node in the nodes of the cluster, when there are that many.
+    /// The index of the broker's node in `Cluster::nodes`, if the list is long enough.
     pub node: Option<usize>,
-    /// Where clients outside come in, as far as the values say it.
+    /// The address for external clients, if the values determine it.
     pub entrance: Option<Entrance>,
 }
 
 impl BrokerGroup {
-    /// Returns the port over which its members copy messages, the same for all of them; nothing without copies.
+    /// Returns the replication or Raft port, which is the same for all replicas; `None` in standalone mode.
     pub fn copy_port(&self) -> Option<(Listener, u32)> {
         match self.replication {
             Replication::Controller | Replication::Replicated => Some((Listener::Replication, self.copy_port)),
@@ -80,13 +80,13 @@ impl BrokerGroup {
         }
     }
 
-    /// Returns the port of a member over which the others copy topics; nothing where there are no others.
+    /// Returns the VIP port of a broker, from which the other replicas sync topics; `None` in standalone mode.
     pub fn topic_port(&self, member: &Member) -> Option<u32> {
         self.copy_port()?;
         ports::vip(u16::try_from(member.port).ok()?).map(u32::from)
     }
 
-    /// Returns true when all members listen on the same port.
+    /// Returns true if all replicas listen on the same main port.
     pub fn has_one_port(&self) -> bool {
         self.members.windows(2).all(|pair| matches!(pair, [a, b] if a.port == b.port))
     }

@@ -1,9 +1,9 @@
-//! One RocketMQ cluster on Kubernetes: values become a [`Cluster`], of which everything is rendered.
+//! The description of one RocketMQ cluster: values resolve to a [`Cluster`], from which all manifests are rendered.
 //!
-//! The manifests of others never become one. What checks read of both is a [`model::Model`].
+//! Third-party manifests never become a `Cluster`. Checks read a [`model::Model`], which both kinds of input produce.
 //!
-//! **Invariant:** no field is a template's or an output format's business; a fact that a check may point at is a
-//! [`Fact`].
+//! **Invariant:** no field is specific to a template or an output format. Every value that a diagnostic may point at is
+//! a [`Fact`].
 
 pub(crate) mod agent;
 mod console;
@@ -31,7 +31,7 @@ pub use members::{Advertised, BrokerGroup, Member, Replication};
 pub use resolve::{RequestedRelease, certificate_command, password_command, resolve, secret_command};
 pub use role::Role;
 
-/// Where the first release had it: programs may name it so.
+/// Released paths, kept for compatibility.
 #[cfg(not(test))]
 #[doc(hidden)]
 pub use crate::compat::cluster::*;
@@ -45,10 +45,10 @@ use crate::values::{
     Pairs, Persistence, PodMonitor, ServiceType, Tls, Topic, Workload,
 };
 
-/// The node ports that kube-apiserver gives out unless it is told otherwise.
+/// The default `--service-node-port-range` of kube-apiserver.
 pub const DEFAULT_NODE_PORT_RANGE: PortRange = PortRange { first: 30000, last: 32767 };
 
-/// The Helm release, or what stands for it: a name and a Kubernetes namespace.
+/// The name and namespace of a cluster, as in a Helm release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Release {
     /// The prefix of every object name.
@@ -60,15 +60,15 @@ pub struct Release {
 /// A RocketMQ cluster on Kubernetes.
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    /// Name and Kubernetes namespace.
+    /// The name and Kubernetes namespace.
     pub release: Release,
-    /// What every object gets beside its own labels.
+    /// Extra labels for every object.
     pub labels: Pairs,
-    /// What every object gets beside its own annotations.
+    /// Extra annotations for every object.
     pub annotations: Pairs,
-    /// RocketMQ's own `brokerClusterName`.
+    /// RocketMQ's `brokerClusterName`.
     pub cluster_name: String,
-    /// How the members of a broker group stay equal.
+    /// The replication mode of the broker groups.
     pub mode: Fact<Mode>,
     /// The RocketMQ version.
     pub version: Fact<Version>,
@@ -78,49 +78,49 @@ pub struct Cluster {
     pub accepts_data_loss: Fact<bool>,
     /// The image of name servers, brokers and tools.
     pub image: Image,
-    /// The time zone of every process: `deleteWhen` is read in it.
+    /// The time zone of all containers, which `deleteWhen` depends on.
     pub timezone: String,
     /// The DNS domain of the Kubernetes cluster.
     pub cluster_domain: String,
-    /// How the cluster DNS is made to answer the names that are advertised.
+    /// How CoreDNS is configured to resolve the advertised names.
     pub dns_strategy: Fact<DnsStrategy>,
-    /// The nodes, in the order of the members that belong to them.
+    /// The Kubernetes nodes, in the order in which brokers are assigned to them.
     pub nodes: Fact<Vec<ClusterNode>>,
-    /// How clients outside come in.
+    /// The settings for external clients.
     pub external: External,
-    /// The registry of routes.
+    /// The name servers.
     pub name_servers: NameServers,
-    /// What elects the masters, in controller mode.
+    /// The controllers, in controller mode.
     pub controllers: Option<Controllers>,
-    /// What all broker groups have in common.
+    /// The settings shared by all broker groups.
     pub brokers: Brokers,
     /// The broker groups.
     pub groups: Vec<BrokerGroup>,
-    /// What speaks gRPC to clients.
+    /// The proxies, if enabled.
     pub proxies: Option<Proxies>,
-    /// Who may do what, where accounts are needed.
+    /// The ACL settings, if enabled.
     pub acl: Option<Fact<Acl>>,
-    /// The certificates, where TLS is spoken.
+    /// The TLS settings, if enabled.
     pub tls: Option<Fact<Tls>>,
-    /// True when Pods name their user and group; else the platform gives them some.
+    /// True if Pods set their UID and GID; otherwise the platform assigns them.
     pub has_fixed_ids: bool,
-    /// True when Pods take only the connections that they need.
+    /// True if NetworkPolicies restrict ingress to the required ports.
     pub has_network_policies: bool,
-    /// Logging of RocketMQ's own servers.
+    /// The logging settings of RocketMQ's servers.
     pub logs: Logs,
-    /// The web console.
+    /// RocketMQ Dashboard, if enabled.
     pub console: Option<Console>,
-    /// Where metrics come from.
+    /// The source of metrics.
     pub metrics: Metrics,
-    /// What is made of them.
+    /// The PodMonitor, the alerts and the Grafana dashboard.
     pub monitoring: Monitoring,
-    /// The Pod for `mqadmin`.
+    /// The Pod for running `mqadmin`, if enabled.
     pub toolbox: Option<Process>,
-    /// The Job that sends a message and reads it back.
+    /// The Job that produces and consumes a test message.
     pub smoke_test: SmokeTest,
-    /// The Job that makes topics and groups of consumers, where the values have any.
+    /// The Job that creates topics and consumer groups, if the values declare any.
     pub topics: Option<Topics>,
-    /// What the user changes in single objects.
+    /// The user's patches for individual objects.
     pub patches: Vec<Patch>,
 }
 
@@ -130,15 +130,15 @@ impl Cluster {
         self.controllers.as_ref().is_some_and(|controllers| controllers.process.is_none())
     }
 
-    /// Returns the port at which the brokers of a group show their metrics, if they do.
+    /// Returns the metrics port of a group's brokers, if they serve built-in metrics.
     ///
-    /// Brokers of several groups share the network of a node.
+    /// On the host network each group needs its own port, because several groups can share a node.
     pub fn metrics_port(&self, group: &BrokerGroup) -> Option<u32> {
         let Metrics::Brokers(port) = &self.metrics else { return None };
         Some(u32::from(*port) + if self.external.is_on_host_network() { group.index } else { 0 })
     }
 
-    /// Returns every program that is rendered.
+    /// Returns the settings of every enabled component.
     pub fn processes(&self) -> impl Iterator<Item = &Process> {
         let exporter = match &self.metrics {
             Metrics::Exporter(exporter) => Some(&exporter.process),
@@ -154,31 +154,31 @@ impl Cluster {
     }
 }
 
-/// A program in Pods of its own, with what the user may say of them.
+/// The image, resources and Pod settings of one component.
 #[derive(Clone, Debug)]
 pub struct Process {
-    /// What it does.
+    /// The component's role.
     pub role: Role,
     /// The full image reference.
     pub image: String,
-    /// The reference without the mirror registry.
+    /// The image reference without the mirror registry.
     pub origin: String,
-    /// What it asks for and may have.
+    /// The container resources and JVM settings.
     pub memory: Memory,
-    /// Kubernetes knobs.
+    /// The user's Pod settings, such as affinity and sidecars.
     pub workload: Workload,
 }
 
-/// What a container asks for and may have, and the JVM in it.
+/// The resources of a container and the settings of its JVM.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
     /// Requests and limits.
     pub resources: Resources,
-    /// The memory of Java and its options; nothing where the image chooses them.
+    /// The JVM settings; `None` if the image chooses them.
     pub jvm: Option<Jvm>,
 }
 
-/// The image of RocketMQ itself.
+/// The RocketMQ image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Image {
     /// The full reference, mirror registry included.
@@ -187,14 +187,14 @@ pub struct Image {
     pub origin: String,
     /// `ROCKETMQ_HOME` in the image.
     pub home: String,
-    /// When the kubelet pulls it.
+    /// The `imagePullPolicy`.
     pub pull_policy: String,
-    /// The Secrets that it is pulled with, for every image of the cluster.
+    /// The `imagePullSecrets`, which apply to every image of the cluster.
     pub pull_secrets: Vec<String>,
 }
 
 impl Image {
-    /// Returns both references.
+    /// Returns the reference with and without the mirror registry.
     fn pair(&self) -> (String, String) {
         (self.reference.clone(), self.origin.clone())
     }
@@ -205,137 +205,137 @@ impl Image {
 pub struct ClusterNode {
     /// The value of its label `kubernetes.io/hostname`.
     pub name: Fact<String>,
-    /// How clients outside reach it.
+    /// The address at which external clients reach the node.
     pub address: Fact<String>,
 }
 
-/// A Java process: its memory and its options.
+/// The memory settings and options of a JVM.
 #[derive(Clone, Debug)]
 pub struct Jvm {
-    /// Heap in bytes.
+    /// The heap size in bytes.
     pub heap: Fact<u64>,
-    /// Direct memory in bytes, where the process uses much of it.
+    /// The direct memory limit in bytes, for components that use a lot of direct memory.
     pub direct: Option<Fact<u64>>,
-    /// Further options, after those that `rmq` writes.
+    /// Extra JVM options, appended to those that `rmq` sets.
     pub options: Vec<String>,
 }
 
 /// Requests and limits of a container, by resource name.
 #[derive(Clone, Debug, Default)]
 pub struct Resources {
-    /// What the scheduler reserves.
+    /// The resource requests.
     pub requests: BTreeMap<String, Fact<Quantity>>,
-    /// What the kernel enforces.
+    /// The resource limits.
     pub limits: BTreeMap<String, Fact<Quantity>>,
 }
 
 /// The name servers.
 #[derive(Clone, Debug)]
 pub struct NameServers {
-    /// Their program.
+    /// The image, resources and Pod settings.
     pub process: Process,
-    /// How many.
+    /// The number of replicas.
     pub replicas: Fact<u32>,
-    /// The port that each listens on.
+    /// The container port.
     pub port: Fact<u16>,
-    /// The node port of the first one, when each has one; the others follow.
+    /// The node port of the first name server, if they have node ports. The others use consecutive ports.
     pub first_node_port: Option<Fact<u16>>,
-    /// All of them as `host:port;host:port`, by names that the Pods' own DNS knows.
+    /// The in-cluster addresses of all name servers, as `host:port;host:port`.
     pub address_list: Arc<str>,
-    /// Those of another cluster, as `host:port`, at which the brokers register too.
+    /// The name servers of another cluster, as `host:port`, with which the brokers also register.
     pub joined: Vec<Fact<String>>,
 }
 
 /// The controllers: a Raft group that elects the master of each broker group.
 #[derive(Clone, Debug)]
 pub struct Controllers {
-    /// Their program; nothing where one runs inside each name server.
+    /// The image, resources and Pod settings; `None` if the controllers are embedded in the name servers.
     pub process: Option<Process>,
-    /// The StatefulSet of their Pods.
+    /// The name of the StatefulSet that runs the controllers.
     pub stateful_set: String,
-    /// How many.
+    /// The number of replicas.
     pub replicas: Fact<u32>,
-    /// All of them as `n0-host:port;n1-host:port`: each finds itself by its ordinal.
+    /// The Raft peers, as `n0-host:port;n1-host:port`. Each controller's ID is derived from its ordinal.
     pub peers: Arc<str>,
-    /// All of them as `host:port;host:port`, for brokers.
+    /// The addresses that brokers connect to, as `host:port;host:port`.
     pub address_list: Arc<str>,
-    /// The size of the volume of each.
+    /// The volume size of each controller.
     pub size: Quantity,
 }
 
-/// What all broker groups have in common.
+/// The settings shared by all broker groups.
 #[derive(Clone, Debug)]
 pub struct Brokers {
-    /// Their program.
+    /// The image, resources and Pod settings.
     pub process: Process,
-    /// Members of each group.
+    /// The number of brokers in each group.
     pub replicas: Fact<u32>,
-    /// When a message counts as stored.
+    /// How many replicas must store a message before it is acknowledged.
     pub acknowledge: Fact<Acknowledge>,
-    /// Number of groups.
+    /// The number of groups.
     pub groups: Fact<u32>,
-    /// The main port of the first member of the first group.
+    /// The main port of the first broker of the first group.
     pub first_port: Fact<u32>,
-    /// The distance between the ports of two members.
+    /// The port offset between consecutive brokers of a group.
     pub port_step: Fact<u16>,
-    /// The distance between the first ports of two groups.
+    /// The port offset between consecutive groups.
     pub group_port_stride: Fact<u16>,
-    /// Keys of broker.conf that the user set, checked for the version.
+    /// The user's broker.conf entries, which are validated against the RocketMQ version.
     pub config: Vec<ConfigEntry>,
-    /// Keys of broker.conf that the user set for a custom image.
+    /// The user's unvalidated broker.conf entries, for a custom image.
     pub config_unchecked: Vec<ConfigEntry>,
-    /// The Secret with more of broker.conf; empty where there is none.
+    /// The name of a Secret with additional broker.conf entries. May be empty.
     pub config_secret: String,
     /// Where messages are stored.
     pub persistence: Fact<Persistence>,
-    /// The size of the claim of each, in bytes, where there are claims.
+    /// The size of each broker's PVC in bytes, if the persistence type is `claim`.
     pub claim_size: Option<Fact<u64>>,
-    /// Whether members of a group may share a node.
+    /// The Pod anti-affinity between the brokers of a group.
     pub anti_affinity: Fact<AntiAffinity>,
-    /// What a changed configuration does.
+    /// Whether a config change restarts the brokers.
     pub on_config_change: OnConfigChange,
-    /// The coordinator container beside each of them.
+    /// The settings of the coordinator sidecar.
     pub coordinator: Coordinator,
 }
 
 /// A key of broker.conf with its value.
 #[derive(Clone, Debug)]
 pub struct ConfigEntry {
-    /// The key, at the place of the key.
+    /// The key, with its location.
     pub key: Fact<String>,
-    /// The value as text, at the place of the value.
+    /// The value as a string, with its location.
     pub value: Fact<String>,
 }
 
 /// The config keys that a RocketMQ version reads.
 #[derive(Clone, Copy, Debug)]
 pub struct KnownKeys {
-    /// The table.
+    /// The table of keys.
     pub table: Table,
-    /// False when the table is of an older version, so that a key it lacks may be a new one.
+    /// False if the table is for an older version, so that an unknown key may be a newer one.
     pub exact: bool,
 }
 
-/// The proxies: any of them serves any client.
+/// The proxies. Any replica can serve any client.
 #[derive(Clone, Debug)]
 pub struct Proxies {
-    /// Their program.
+    /// The image, resources and Pod settings.
     pub process: Process,
-    /// How many.
+    /// The number of replicas.
     pub replicas: Fact<u32>,
-    /// The node port for gRPC, when they have node ports.
+    /// The gRPC node port, if the Service is of type NodePort.
     pub node_port: Option<Fact<u16>>,
-    /// Where they speak remoting. RocketMQ sends clients to the port on which a proxy listens, so a node port is the same.
+    /// The remoting port. Proxies advertise the port that they listen on, so the node port has the same number.
     pub remoting_port: Fact<u16>,
-    /// How they are reached.
+    /// The type of the Service.
     pub service: Fact<ServiceType>,
-    /// Where clients outside come in, if they can.
+    /// The address for external clients, if there is one.
     pub entrance: Option<Entrance>,
-    /// The host to which RocketMQ sends clients that speak remoting, from wherever they come.
+    /// The host that proxies advertise to all remoting clients, in-cluster or external.
     pub remoting_host: String,
 }
 
-/// Logging of RocketMQ's own servers.
+/// The logging settings of RocketMQ's servers.
 #[derive(Clone, Debug)]
 pub struct Logs {
     /// True when log lines also go to standard output.
@@ -344,55 +344,55 @@ pub struct Logs {
     pub size_limit: Fact<u64>,
 }
 
-/// Where metrics come from.
+/// The source of metrics.
 #[derive(Clone, Debug)]
 pub enum Metrics {
-    /// From nowhere.
+    /// Metrics are disabled or unavailable.
     None,
-    /// From every broker itself, on this port.
+    /// Each broker serves its built-in metrics on this port.
     Brokers(u16),
-    /// From one exporter that asks the brokers.
+    /// An exporter collects metrics from the brokers.
     Exporter(Box<Exporter>),
 }
 
-/// What Prometheus and Grafana are given; each part is rendered when it is enabled.
+/// The objects for Prometheus and Grafana. Each is rendered only if it is enabled.
 #[derive(Clone, Debug)]
 pub struct Monitoring {
-    /// Where servers serve their metrics, if they do.
+    /// The metrics port, if metrics are enabled.
     pub port: Fact<u16>,
-    /// How Prometheus finds the servers.
+    /// The PodMonitor.
     pub pod_monitor: Fact<PodMonitor>,
-    /// The alerts.
+    /// The PrometheusRule with the alerts.
     pub alerts: Fact<Alerts>,
-    /// The dashboard.
+    /// The Grafana dashboard.
     pub dashboard: Fact<Dashboard>,
 }
 
 /// The metrics exporter for versions without built-in metrics.
 #[derive(Clone, Debug)]
 pub struct Exporter {
-    /// Its program.
+    /// The image, resources and Pod settings.
     pub process: Process,
-    /// The port that it listens on.
+    /// The container port.
     pub port: u16,
 }
 
-/// The Job that sends a message and reads it back.
+/// The Job that produces and consumes a test message.
 #[derive(Clone, Debug)]
 pub struct SmokeTest {
-    /// Its program.
+    /// The image, resources and Pod settings.
     pub process: Process,
-    /// Seconds until it gives up.
+    /// The timeout in seconds.
     pub timeout: u32,
 }
 
-/// The Job that makes topics and groups of consumers.
+/// The Job that creates topics and consumer groups.
 #[derive(Clone, Debug)]
 pub struct Topics {
-    /// Its program.
+    /// The image, resources and Pod settings.
     pub process: Process,
     /// The topics.
     pub topics: Vec<Topic>,
-    /// The groups of consumers.
+    /// The consumer groups.
     pub groups: Vec<ConsumerGroup>,
 }

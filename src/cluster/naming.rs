@@ -1,17 +1,17 @@
-//! Every object name and every DNS name of a cluster, one function each.
+//! All object names and DNS names of a cluster, with one function for each.
 //!
-//! **Invariant:** no name depends on how many groups or members there are, so growing renames nothing.
+//! **Invariant:** no name depends on the number of groups or replicas, so scaling renames nothing.
 
 /// The longest StatefulSet name whose Pods still get a valid `controller-revision-hash` label.
 pub const STATEFUL_SET_NAME_LIMIT: usize = 52;
 
-/// The longest DNS label, and so the longest Service, label value and Job name.
+/// The maximum length of a DNS label, and therefore of a Service name, a label value and a Job name.
 pub const LABEL_LIMIT: usize = 63;
 
-/// Where Pods find their config files.
+/// The mount path of the config files.
 pub const CONFIG_DIR: &str = "/etc/rocketmq";
 
-/// Where they find the same files, joined with what only Secrets hold.
+/// The mount path of the config files after an init container has merged them with Secrets.
 pub const JOINED_CONFIG_DIR: &str = "/run/rocketmq";
 
 /// The default mount path of the agent.
@@ -28,10 +28,10 @@ pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 /// Running Pods of those releases execute the scripts, so an upgrade must not change their ConfigMap in place.
 pub(crate) const SCRIPTLESS_SUFFIX: &str = "-v2";
 
-/// How much of a content hash a Job's name carries.
+/// The length of the content hash in a Job's name.
 pub const CONTENT_HASH_LENGTH: usize = 6;
 
-/// Declares the names that are the name of the release with a suffix.
+/// Defines functions that append a fixed suffix to the release name.
 macro_rules! suffixed {
     ($($(#[doc = $doc:literal])+ $name:ident = $suffix:literal;)+) => {$(
         $(#[doc = $doc])+
@@ -42,29 +42,29 @@ macro_rules! suffixed {
 }
 
 suffixed! {
-    /// Returns the StatefulSet of the name servers.
+    /// Returns the name of the name server StatefulSet.
     name_servers = "-namesrv";
-    /// Returns the StatefulSet of the controllers.
+    /// Returns the name of the controller StatefulSet.
     controllers = "-controller";
-    /// Returns the proxies' Deployment and Service.
+    /// Returns the name of the proxy Deployment and Service.
     proxies = "-proxy";
-    /// Returns the console's Deployment and Service.
+    /// Returns the name of the console Deployment and Service.
     console = "-console";
-    /// Returns the Service that Prometheus scrapes.
+    /// Returns the name of the Service that Prometheus scrapes.
     metrics = "-broker-metrics";
-    /// Returns the `PodMonitor` and the `PrometheusRule`; the label `job` of every series is made of it.
+    /// Returns the name of the PodMonitor and the PrometheusRule. The `job` label of every series derives from it.
     monitoring = "";
-    /// Returns the certificate that cert-manager makes, and its Secret.
+    /// Returns the name of the cert-manager Certificate and its Secret.
     certificate = "-tls";
-    /// Returns the ConfigMap with the dashboard.
+    /// Returns the name of the ConfigMap with the Grafana dashboard.
     dashboard = "-dashboard";
-    /// Returns the exporter's Deployment.
+    /// Returns the name of the exporter Deployment.
     exporter = "-exporter";
-    /// Returns the toolbox's Deployment.
+    /// Returns the name of the toolbox Deployment.
     toolbox = "-toolbox";
 }
 
-/// Returns the StatefulSet of one broker group; the first group has no number.
+/// Returns the name of a broker group's StatefulSet. The first group has no index in its name.
 pub fn broker_group(release: &str, group: u32) -> String {
     match group {
         0 => format!("{release}-broker"),
@@ -72,50 +72,51 @@ pub fn broker_group(release: &str, group: u32) -> String {
     }
 }
 
-/// Returns the Pod of a StatefulSet.
+/// Returns the name of a StatefulSet's Pod.
 pub fn pod(stateful_set: &str, ordinal: u32) -> String {
     format!("{stateful_set}-{ordinal}")
 }
 
-/// Returns the headless Service that gives the Pods of a StatefulSet their DNS names.
+/// Returns the name of a StatefulSet's headless Service.
 pub fn headless(stateful_set: &str) -> String {
     format!("{stateful_set}-headless")
 }
 
-/// Returns the ConfigMap of a StatefulSet; `kind` is empty, or a mode that cannot change while its Pods run.
+/// Returns the name of a StatefulSet's ConfigMap. `kind` is empty, or a mode that is immutable in the StatefulSet.
 ///
-/// The API server refuses such a change of the StatefulSet, so its Pods must keep their own files.
+/// The API server rejects a mode change in the StatefulSet, so that change must not overwrite the ConfigMap of the
+/// running Pods.
 pub fn config(stateful_set: &str, kind: &str) -> String {
     let separator = if kind.is_empty() { "" } else { "-" };
     format!("{stateful_set}-config{separator}{kind}")
 }
 
-/// Returns the ConfigMap of a workload whose probes use the agent; `kind` is as for [`config`].
+/// Returns the name of the ConfigMap of a workload whose probes use the agent. `kind` is as for [`config`].
 pub(crate) fn scriptless_config(workload: &str, kind: &str) -> String {
     config(workload, kind) + SCRIPTLESS_SUFFIX
 }
 
-/// Returns the agent's ConfigMap. It is immutable, so its name carries a hash of its content.
+/// Returns the name of the agent's ConfigMap. The ConfigMap is immutable, so its name includes a content hash.
 pub(crate) fn agent(release: &str, content_hash: &str) -> String {
     format!("{release}-agent-{content_hash:.10}")
 }
 
-/// Returns the smoke test's Job: a Job cannot be changed, so its content is part of its name.
+/// Returns the name of the smoke test Job. A Job is immutable, so its name includes a content hash.
 pub fn smoke_test(release: &str, content_hash: &str) -> String {
     format!("{release}-smoke-test-{content_hash}")
 }
 
-/// Returns the Job that makes topics, named in the same way.
+/// Returns the name of the Job that creates topics. It includes a content hash, as in [`smoke_test`].
 pub fn topics(release: &str, content_hash: &str) -> String {
     format!("{release}-topics-{content_hash}")
 }
 
-/// Returns the claim that a StatefulSet makes for one Pod.
+/// Returns the name of the PVC that a StatefulSet creates for one Pod.
 pub fn claim(template: &str, pod: &str) -> String {
     format!("{template}-{pod}")
 }
 
-/// Returns the local volume of one broker; volumes belong to no namespace, so their names carry it.
+/// Returns the name of a Pod's local PV. PVs are cluster-scoped, so the name includes the namespace.
 pub fn local_volume(namespace: &str, pod: &str) -> String {
     format!("{namespace}-{pod}-store")
 }
@@ -130,12 +131,12 @@ pub fn service_fqdn(service: &str, namespace: &str, cluster_domain: &str) -> Str
     format!("{service}.{namespace}.svc.{cluster_domain}")
 }
 
-/// Returns the name under which clients outside know a Pod.
+/// Returns the DNS name of a Pod for external clients.
 pub fn outside(pod: &str, domain: &str) -> String {
     if domain.is_empty() { pod.to_owned() } else { format!("{pod}.{domain}") }
 }
 
-/// Returns the folder of one Pod on its node.
+/// Returns the path of a Pod's store directory on its node.
 pub fn node_folder(path: &str, namespace: &str, pod: &str) -> String {
     format!("{}/{namespace}/{pod}", path.trim_end_matches('/'))
 }

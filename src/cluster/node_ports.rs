@@ -1,10 +1,10 @@
-//! Every node port of a cluster, with the Service that has it.
+//! Lists the node ports of a cluster and the Services that use them.
 
 use crate::cluster::{BrokerGroup, Cluster, DEFAULT_NODE_PORT_RANGE, Fact, Listener, naming};
 use crate::diagnostic::{Sentence, say};
 use crate::values::ServiceType;
 
-/// The least distance of two brokers at which no port of one is the VIP port of the other.
+/// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port.
 pub(crate) const LEAST_STEP: u16 = 3;
 
 /// A node port. It is a `u32`, so that a check can report a number above 65535.
@@ -48,13 +48,13 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
     all
 }
 
-/// Returns the node ports of a sound cluster, each with the field that sets it.
+/// Returns the node ports of a valid cluster, each with the field that sets it.
 pub fn taken(cluster: &Cluster) -> Vec<(u16, String)> {
     let ports = node_ports(cluster).into_iter().map(|one| one.port);
     ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
 }
 
-/// Returns true when node ports lie in the given range, but not in the one that kube-apiserver has by default.
+/// Returns true if a node port is within the configured range but outside the default range of kube-apiserver.
 pub fn needs_other_range(cluster: &Cluster) -> bool {
     let range = &cluster.external.node_port_range;
 
@@ -62,7 +62,7 @@ pub fn needs_other_range(cluster: &Cluster) -> bool {
     node_ports(cluster).iter().any(|port| u16::try_from(port.port.value).is_ok_and(is_beyond))
 }
 
-/// Returns every port that a process in the Pod of a broker takes beside the broker itself, with what it is.
+/// Returns the replication (or Raft) port and the metrics port of a broker Pod, each with a description.
 pub(crate) fn other_ports_of_pod(cluster: &Cluster, group: &BrokerGroup) -> impl Iterator<Item = (u32, &'static str)> {
     let metrics = cluster.metrics_port(group).map(|port| (port, "the metrics port"));
     let copies = group.copy_port().map(|(listener, port)| {

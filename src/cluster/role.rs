@@ -1,29 +1,29 @@
-//! The parts of RocketMQ: a row for each, and whoever treats them one by one is told by the compiler when one is new.
+//! The roles of a cluster's components. After you add a row, the compiler lists the `match` expressions to update.
 
 use serde::Serialize;
 
 macro_rules! roles {
     ($($(#[doc = $doc:literal])+ $role:ident = $word:literal, $label:literal, $section:literal;)+) => {
-        /// What a part of RocketMQ does.
+        /// The role of a component in a RocketMQ cluster.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[serde(rename_all = "camelCase")]
         pub enum Role { $($(#[doc = $doc])+ $role,)+ }
 
         impl Role {
-            /// Every part.
+            /// All roles.
             pub const ALL: &'static [Self] = &[$(Self::$role),+];
 
-            /// Returns the word for messages.
+            /// Returns the name of the role in diagnostics.
             pub fn word(self) -> &'static str {
                 match self { $(Self::$role => $word,)+ }
             }
 
-            /// Returns the value of the label `app.kubernetes.io/component`, which `--only` takes too.
+            /// Returns the value of the label `app.kubernetes.io/component`, which `--only` also accepts.
             pub fn label(self) -> &'static str {
                 match self { $(Self::$role => $label,)+ }
             }
 
-            /// Returns the section of the values that is about it.
+            /// Returns the section of the values that configures this role.
             pub fn section(self) -> &'static str {
                 match self { $(Self::$role => $section,)+ }
             }
@@ -32,22 +32,22 @@ macro_rules! roles {
 }
 
 roles! {
-    /// It tells clients where topics are.
+    /// Serves topic routes to clients.
     NameServer = "name server", "namesrv", "namesrv";
-    /// It stores messages.
+    /// Stores messages.
     Broker = "broker", "broker", "broker";
-    /// It elects masters.
+    /// Elects masters.
     Controller = "controller", "controller", "controller";
-    /// It speaks for the brokers to clients that do not reach them, and to those that speak gRPC.
+    /// Serves gRPC clients, and remoting clients that cannot reach the brokers.
     Proxy = "proxy", "proxy", "proxy";
-    /// The web console.
+    /// RocketMQ Dashboard.
     Console = "console", "console", "console";
     /// The metrics exporter.
     Exporter = "exporter", "metrics", "metrics.exporter";
-    /// The Pod for `mqadmin`.
+    /// The Pod for running `mqadmin`.
     Toolbox = "toolbox", "toolbox", "toolbox";
-    /// The Job that sends a message and reads it back.
+    /// The Job that produces and consumes a test message.
     SmokeTest = "smoke test", "smoke-test", "smokeTest";
-    /// The Job that makes topics and groups of consumers.
+    /// The Job that creates topics and consumer groups.
     Topics = "topics job", "topics", "topicsJob";
 }

@@ -1,4 +1,4 @@
-//! broker.conf of one broker.
+//! Generates the broker.conf of one broker.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::rocketmq::properties;
 use crate::rocketmq::timer::Timer;
 use crate::values::Mode;
 
-/// Returns the file: first what `rmq` derives, then everything else by name.
+/// Returns the file: first the keys that `rmq` derives, then all other keys in alphabetical order.
 pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> String {
     let (port, id, ordinal) = (member.port.to_string(), format!("n{}", member.ordinal), member.ordinal.to_string());
     let needs = Acknowledged::from(cluster).needs;
@@ -27,9 +27,9 @@ pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> S
         ("namesrvAddr", &registries),
     ];
     match &group.replication {
-        // Until its first election is over, a member is a replica. As a master, which it is by default, it would take
-        // messages that an older one, not yet in the consume queue, then hides (4.9.7, after `kill -9` of a whole group).
-        // The id only has to be one that RocketMQ allows a replica.
+        // A broker must be a slave until its first election ends. As a master, which is the default, it would accept
+        // messages that are then hidden by an older one not yet in the consume queue (4.9.7, after `kill -9` of a whole
+        // group). Any `brokerId` that is valid for a slave works.
         Replication::Dledger(peers) => derived.extend([
             ("brokerId", "1"),
             ("brokerRole", "SLAVE"),
@@ -39,14 +39,14 @@ pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> S
             ("dLegerSelfId", &id),
         ]),
         Replication::Controller => {
-            // A broker starts without a role; the controllers give it one.
+            // A broker starts without a role; the controllers assign it one.
             derived.extend([("brokerId", "-1"), ("brokerRole", "SLAVE"), ("enableControllerMode", "true")]);
             derived.extend(cluster.controllers.iter().map(|all| ("controllerAddr", &*all.address_list)));
             derived.extend([("haListenPort", copy_port.as_str()), ("allAckInSyncStateSet", "true")]);
             derived.push(("minInSyncReplicas", &least_copies));
         }
-        // Acting masters are left out: they wait for connections from the addresses of their replicas, and with names those
-        // never match, so that the master stays offline (run on 5.5.0).
+        // Acting master mode stays off. It waits for connections from the slaves' addresses, which never match DNS
+        // names, so the master stays offline (observed on 5.5.0).
         Replication::Replicated => {
             let role = match member.ordinal {
                 0 if needs > 1 => "SYNC_MASTER",
@@ -63,7 +63,7 @@ pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> S
     properties::write(derived.into_iter().chain(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))))
 }
 
-/// Returns the number that the user gives a key of broker.conf; as in the file, `configUnchecked` wins.
+/// Returns the user's numeric value for a broker.conf key. As in the file, `configUnchecked` takes precedence.
 pub(super) fn number(cluster: &Cluster, key: &str) -> Option<u32> {
     let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
     config.rfind(|entry| entry.key.value == key)?.value.parse().ok()
@@ -104,10 +104,10 @@ fn roll_window(cluster: &Cluster) -> Option<u64> {
 /// messages too. The cost is duplicates: a demoted master keeps retrying, and writes the message if it is elected again.
 const TIMER_RETRY: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
 
-/// Settings whose default hurts, or that everyone should see.
+/// Settings with a harmful default, or that should be visible in every config.
 ///
-/// A typo must not create a topic; a queue that waits only 200 ms rejects sends at every stall;
-/// files are deleted after three days, at four in the time zone of the values.
+/// A typo must not create a topic. The default send queue timeout of 200 ms rejects sends at every stall. Retention is
+/// three days, and files are deleted at 04:00 in the configured time zone.
 const ALWAYS: [(&str, &str); 4] = [
     ("autoCreateTopicEnable", "false"),
     ("deleteWhen", "04"),
@@ -117,36 +117,39 @@ const ALWAYS: [(&str, &str); 4] = [
 
 /// Makes a broker flush every message to disk within half a second.
 ///
-/// RocketMQ looks twice a second, but leaves up to four pages for ten seconds: all messages of a quiet topic, which are gone
-/// when the power fails. Under load there are always more, so nothing is written more often. DLedger writes by itself.
+/// RocketMQ checks twice a second, but leaves up to four pages unflushed for ten seconds. On a quiet topic, a power
+/// failure would lose all those messages. Under load more pages are always dirty, so this adds no writes. DLedger does
+/// its own flushing.
 const FLUSH: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
 
-/// While the master is down, nobody else has its messages, so replicas are read.
+/// Settings for `replicated` mode. Slaves serve reads, because there is no failover while the master is down.
 ///
-/// A master waits for a replica as long as it does for its disk. By default that is 3 s, after which clients give up, too: some
-/// were told of an error, others got a status that programs mostly do not look at, of a message that is in one place only.
+/// The master waits as long for a slave as for its disk. The default of 3 s equals the client timeout: some clients got
+/// an error, and others got a rarely checked status for a message that was not replicated.
 const REPLICATED: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
 
-/// The threads that store messages, as many on every node.
+/// Fixed sizes for the thread pools that store messages, independent of the node's core count.
 ///
-/// RocketMQ makes two more for each core, and from 5.0 on each keeps 4 MiB of direct memory for good. On a node with 64 cores
-/// there was not enough for all: the broker went on, and gRPC clients got nothing.
+/// By default RocketMQ adds two threads per core, and from 5.0 each holds 4 MiB of direct memory permanently. On a
+/// 64-core node, direct memory ran out: the broker kept running, but gRPC clients received nothing.
 const POOLS: [(&str, &str); 3] = [
     ("endTransactionThreadPoolNums", "24"),
     ("processReplyMessageThreadPoolNums", "24"),
     ("pullMessageThreadPoolNums", "32"),
 ];
 
-/// What spares a broker a twentieth of a core while it has nothing to do, and a whole one for ten seconds after its start.
+/// Longer flush intervals, which save an idle broker 0.05 cores, and a full core for ten seconds after startup.
 ///
-/// After a crash, delayed messages of the last seconds can be delivered again, which is so with the defaults too.
+/// After a crash, delayed messages from the last seconds may be redelivered, as they may be with the defaults.
 const IDLE: [(&str, &str); 2] = [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
 
-/// The codes of the requests for a queue's offset at a time, its last offset and its first. A new consumer group sends them once the
-/// oldest messages are deleted. The ACL file of RocketMQ 4 cannot grant them, so they are allowed for every account.
+/// Allows all ACL users to query a queue's offset by timestamp, its maximum offset and its minimum offset.
+///
+/// A new consumer group sends these requests once the oldest messages have expired. The ACL 1.0 file cannot grant them.
 pub(super) const ASKED_BY_READERS: (&str, &str) = ("authorizationWhitelist", "29,30,31");
 
-/// A broker keeps accounts in its store. Those of the values reach it in the form of RocketMQ 4.
+/// Enables ACL 2.0, which keeps users in the broker's store. The broker migrates the declared users from an ACL 1.0
+/// file.
 const ACCOUNTS: [(&str, &str); 6] = [
     ("authenticationEnabled", "true"),
     (

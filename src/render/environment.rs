@@ -1,4 +1,4 @@
-//! The template engine: strict about missing values, with a formatter that no value can break out of.
+//! The template engine. Undefined values are errors, and the formatter escapes every value.
 
 use std::collections::BTreeSet;
 
@@ -9,12 +9,12 @@ use super::filters;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::yaml;
 
-/// Enough for a ConfigMap with some thousand entries, and an end to a loop that has none.
+/// The instruction limit: enough for a ConfigMap with thousands of entries, but stops an infinite loop.
 const FUEL: u64 = 10_000_000;
 
 macro_rules! templates {
     ($($name:literal),+ $(,)?) => {
-        /// Every template with its text.
+        /// The name and source of every template.
         const TEMPLATES: &[(&str, &str)] =
             &[$(($name, include_str!(concat!("../../templates/", $name)))),+];
     };
@@ -54,7 +54,7 @@ templates! {
     "topics-job.yaml.j2",
 }
 
-/// The engine with the templates that were used so far: compiling all of them costs more than a small render.
+/// The engine, which compiles templates on demand: compiling all of them costs more than a small render.
 pub(super) struct Templates {
     environment: Environment<'static>,
     compiled: BTreeSet<&'static str>,
@@ -91,7 +91,7 @@ impl Templates {
     }
 }
 
-/// A line that holds only a tag leaves no line behind.
+/// Returns a syntax in which a line with only a block tag produces no output.
 fn whitespace() -> Result<SyntaxConfig, Error> {
     SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true).build()
 }
@@ -101,18 +101,18 @@ fn text_of(name: &str) -> Result<&'static str, Error> {
     found.ok_or_else(|| Error::new(ErrorKind::TemplateNotFound, "no such template"))
 }
 
-/// Returns the `apiVersion` and the `kind` that a template writes; an unknown template fails when it is rendered.
+/// Returns the `apiVersion` and `kind` of a template. An unknown template fails later, when it is rendered.
 pub(super) fn type_of(name: &str) -> [&'static str; 2] {
     let text = text_of(name).unwrap_or_default();
     ["apiVersion: ", "kind: "].map(|key| text.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default())
 }
 
-/// The templates that a template includes.
+/// Returns the names of the templates that a template includes.
 fn partials(text: &str) -> impl Iterator<Item = &str> {
     text.split("{% include \"").skip(1).filter_map(|rest| rest.split('"').next())
 }
 
-/// Writes a scalar so that every YAML reader understands it as it was meant; refuses what is not one.
+/// Writes a scalar so that every YAML parser reads the same value. Rejects anything but strings and numbers.
 fn format(output: &mut Output<'_>, state: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     if value.is_safe() {
         return output.write_str(value.as_str().unwrap_or_default()).map_err(Error::from);
@@ -130,7 +130,7 @@ fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// The engine's own words name templates and kinds, never values: values can be secrets.
+/// Reports a template error by location and kind only, because values may be secret.
 fn failure(error: &Error) -> Diagnostics {
     let place = format!("{}:{}", error.name().unwrap_or("a template"), error.line().unwrap_or(0));
     Diagnostic::error(code::TEMPLATE_FAILURE, say!("{} cannot be rendered: {}", place, error.kind()))

@@ -1,13 +1,13 @@
-//! What templates write subtrees with.
+//! Template filters that write YAML subtrees.
 //!
-//! Each filter begins with a line break and ends without one, so that a subtree that is empty leaves no empty line.
+//! Each filter's output starts with a line break and ends without one, so an empty subtree leaves no blank line.
 
 use minijinja::{Error, ErrorKind, Value};
 
 use super::subtree::Subtree;
 use crate::yaml::{self, Node};
 
-/// Most subtrees are no longer, in bytes.
+/// The initial buffer size in bytes, which fits most subtrees.
 const USUAL_SIZE: usize = 512;
 
 /// Writes `key: value` at this indentation, or nothing for an empty value.
@@ -17,20 +17,20 @@ pub(super) fn block(value: &Value, key: &str, indent: usize) -> Result<Value, Er
     Ok(if is_empty { nothing() } else { entry(key, node, indent) })
 }
 
-/// Writes `key: value` at this indentation, or nothing for null: an empty value is written.
+/// Writes `key: value` at this indentation, or nothing for null. Unlike [`block`], it writes empty values.
 pub(super) fn present(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
     let node = node(value)?;
     Ok(if node.value == yaml::Value::Null { nothing() } else { entry(key, node, indent) })
 }
 
-/// Writes what is in a list or a mapping at this indentation, without a key.
+/// Writes the items of a list or mapping at this indentation, without a key.
 pub(super) fn items(value: &Value, indent: usize) -> Result<Value, Error> {
     let node = node(value)?;
     let is_empty = length(node).is_none_or(|length| length == 0);
     Ok(if is_empty { nothing() } else { lines(|text| yaml::write::push_block(text, node, indent)) })
 }
 
-/// Writes `key: |` with the text below it, or the text in quotes where a block would not be read back unchanged.
+/// Writes `key: |` and a block scalar, or a quoted string if a block scalar would not round-trip.
 pub(super) fn literal(text: &str, key: &str, indent: usize) -> Value {
     let (margin, key) = (" ".repeat(indent), yaml::write::scalar(key));
     Value::from_safe_string(format!("\n{margin}{key}: {}", yaml::write::literal(text, indent + 2)))
@@ -51,7 +51,7 @@ pub(super) fn wrapped(text: &str, key: &str, indent: usize) -> Value {
     })
 }
 
-/// Returns how much a list or a mapping holds.
+/// Returns the number of items in a list or mapping.
 fn length(node: &Node) -> Option<usize> {
     node.as_sequence().map(<[Node]>::len).or_else(|| node.as_mapping().map(yaml::Mapping::len))
 }

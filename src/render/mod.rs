@@ -1,6 +1,7 @@
-//! [`Cluster`] → manifests: which objects there are, in which order, and what each template is given.
+//! Renders a [`Cluster`] to manifests: decides which objects exist, their order, and each template's context.
 //!
-//! **Invariant:** every text is made by a template, and every value in it passes the Go-safe formatter.
+//! **Invariant:** every manifest comes from a template, and every value passes through a formatter that escapes it for
+//! Go's YAML parser.
 
 mod broker_config;
 mod environment;
@@ -20,26 +21,26 @@ use environment::Templates;
 use objects::Object;
 pub use objects::{UID, deadline};
 
-/// The part of a cluster that an object belongs to.
+/// The component that an object belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Component {
-    /// What all parts use.
+    /// Objects that all components share.
     Shared,
     /// One broker group.
     Broker(u32),
-    /// All that is not a broker, by what it does.
+    /// Any other component, by role.
     Part(Role),
 }
 
 impl Component {
-    /// Returns the words that a command line may use, but for single broker groups.
+    /// Returns the component names that the command line accepts, except those of individual broker groups.
     pub fn words() -> impl Iterator<Item = &'static str> {
         Role::ALL.iter().map(|role| role.label())
     }
 
-    /// Returns true when this word on the command line means this component.
+    /// Returns true if a name from the command line selects this component.
     ///
-    /// `broker` means every group, `broker-g1` one of them; the first group is `broker-g0`.
+    /// `broker` selects all groups and `broker-g1` selects one. The first group is `broker-g0`.
     pub fn is_meant_by(self, word: &str) -> bool {
         match self {
             Self::Shared => false,
@@ -48,7 +49,7 @@ impl Component {
         }
     }
 
-    /// Returns what its objects belong to; nothing for what all parts use.
+    /// Returns the component's role; `None` for shared objects.
     pub fn role(self) -> Option<Role> {
         match self {
             Self::Shared => None,
@@ -68,7 +69,7 @@ impl Component {
 pub struct Rendered {
     /// The file name of its template.
     pub template: &'static str,
-    /// The part of the cluster that it belongs to.
+    /// The component that it belongs to.
     pub component: Component,
     /// Its `apiVersion`.
     pub api_version: &'static str,
@@ -76,19 +77,20 @@ pub struct Rendered {
     pub kind: &'static str,
     /// Its name.
     pub name: String,
-    /// Its Kubernetes namespace; absent for objects that belong to none.
+    /// Its namespace; `None` for cluster-scoped objects.
     pub namespace: Option<String>,
     /// One YAML document that ends with a line break, without separator.
     pub text: String,
 }
 
-/// What the first lines of every document that `rmq` writes hold, up to the name of the template.
+/// The start of every document that `rmq` writes, up to the template name.
 pub const SOURCE: &str = "---\n# Source: ";
-/// What the first lines of every document that `rmq` names after its own template hold.
+/// The start of every document that `rmq` renders from one of its own templates.
 pub const MARK: &str = "---\n# Source: rmq/templates/";
 
 impl Rendered {
-    /// Returns true when this word on the command line means this object: `KIND/NAME`, in any case, or a component.
+    /// Returns true if a selector from the command line matches this object: a component name, or `KIND/NAME` with a
+    /// case-insensitive kind.
     pub fn is_meant_by(&self, word: &str) -> bool {
         match word.split_once('/') {
             Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && self.is_named(name),
@@ -111,7 +113,8 @@ impl Rendered {
         self.template == objects::AGENT_TEMPLATE
     }
 
-    /// Renames a Job whose text has changed: under its old name it could not be applied.
+    /// Updates the content hash in a Job's name after its text has changed. Jobs are immutable, so applying it under
+    /// the old name would fail.
     pub fn rename_job(&mut self) {
         let stem = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
         if self.kind == "Job"
@@ -126,10 +129,10 @@ impl Rendered {
 
 /// Renders the objects of a cluster, in a fixed order.
 ///
-/// The smoke test is among them only when `words` name it; other words do not matter here.
+/// The smoke test is included only if one of `selectors` matches it. Selectors filter nothing else here.
 ///
 /// # Diagnostics
-/// RMQ090 when a template fails, which no input should be able to bring about.
+/// RMQ090 if a template fails, which no input should be able to cause.
 pub fn render(cluster: &Cluster, words: &[String]) -> Result<Vec<Rendered>, Diagnostics> {
     let mut sink = Sink { templates: Templates::new()?, rendered: Vec::new() };
     objects::each(cluster, &mut sink)?;
@@ -142,7 +145,7 @@ pub fn render(cluster: &Cluster, words: &[String]) -> Result<Vec<Rendered>, Diag
     Ok(sink.rendered)
 }
 
-/// Renders each object as it comes and keeps only its text, so that few contexts are in memory at a time.
+/// Renders each object immediately and keeps only its text, so that few contexts are in memory at a time.
 struct Sink {
     templates: Templates,
     rendered: Vec<Rendered>,
@@ -156,7 +159,7 @@ impl Sink {
         Ok(())
     }
 
-    /// A Job cannot be changed, so its name carries a hash of its `spec`.
+    /// Renders a Job. Jobs are immutable, so the name includes a hash of the `spec`.
     fn put_job(&mut self, job: impl Fn(&str) -> Object) -> Result<(), Diagnostics> {
         let nameless = job("");
         let text = self.templates.render(nameless.head.template, nameless.context)?;
@@ -164,9 +167,9 @@ impl Sink {
     }
 }
 
-/// Labels and annotations can change, and Helm adds its own: only what the API server refuses to change counts.
+/// Hashes only the immutable `spec`: labels and annotations can change, and Helm adds its own.
 ///
-/// Helm sorts the keys of what a user writes, so their order must not count, nor which of them stands behind the dash of an item.
+/// Helm sorts the keys of the user's values, so the hash ignores key order and which key follows a list item's dash.
 fn content_hash(text: &str) -> String {
     let spec = text.split_once("\nspec:\n").map_or(text, |(_, spec)| spec);
     let mut lines: Vec<&str> = spec.lines().map(|line| line.trim_start_matches([' ', '-'])).collect();

@@ -1,21 +1,21 @@
-//! The metrics that servers have built in: brokers, proxies and controllers have the same settings for them.
+//! RocketMQ's built-in metrics. Brokers, proxies and controllers use the same settings for them.
 
 use crate::cluster::{BrokerGroup, Cluster, Metrics};
 
-/// The name of the port, by which Prometheus finds it in the Pods.
+/// The name of the container port, by which the PodMonitor selects it.
 const PORT_NAME: &str = "metrics";
 
-/// Where a server serves its own metrics, if it does.
+/// The port on which a server serves built-in metrics, if they are enabled.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct OwnMetrics(Option<u32>);
 
 impl OwnMetrics {
-    /// Returns those of the brokers of a group.
+    /// Returns the metrics port of a group's brokers.
     pub(super) fn of_group(cluster: &Cluster, group: &BrokerGroup) -> Self {
         Self(cluster.metrics_port(group))
     }
 
-    /// Returns those of proxies.
+    /// Returns the metrics port of proxies.
     pub(super) fn of(cluster: &Cluster) -> Self {
         match cluster.metrics {
             Metrics::Brokers(port) => Self(Some(port.into())),
@@ -23,14 +23,14 @@ impl OwnMetrics {
         }
     }
 
-    /// Returns those of controllers, which only later versions have.
+    /// Returns the metrics port of controllers. Only newer versions have controller metrics.
     pub(super) fn of_controllers(cluster: &Cluster) -> Self {
         if cluster.version.has_controller_metrics() { Self::of(cluster) } else { Self(None) }
     }
 
-    /// Returns the settings of the server.
+    /// Returns the config entries that enable the metrics.
     ///
-    /// Without a host a broker binds its metrics to the advertised address, which is not in the Pod.
+    /// Without an explicit host, a broker binds to its advertised address, which the Pod may not have.
     pub(super) fn settings(self) -> impl Iterator<Item = (&'static str, String)> {
         let settings = |port: u32| {
             [
@@ -42,7 +42,7 @@ impl OwnMetrics {
         self.0.map(settings).into_iter().flatten()
     }
 
-    /// Returns the port of the container.
+    /// Returns the name and number of the container port.
     pub(super) fn port(self) -> Option<(String, u32)> {
         self.0.map(|port| (PORT_NAME.to_owned(), port))
     }

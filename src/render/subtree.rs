@@ -1,4 +1,4 @@
-//! YAML trees as values of a template.
+//! YAML trees as template values.
 
 use minijinja::Value;
 use minijinja::value::Object;
@@ -6,35 +6,35 @@ use minijinja::value::Object;
 use crate::yaml::{self, Entry, Node};
 pub(super) use crate::yaml::{list as sequence, mapping};
 
-/// A tree that only the filters of this module write out.
+/// A YAML tree that templates can write only through the filters in `filters`.
 #[derive(Debug)]
 pub(super) struct Subtree(pub(super) Node);
 
 impl Object for Subtree {}
 
-/// Returns a tree as a value of a template.
+/// Wraps a YAML tree as a template value.
 pub(super) fn subtree(node: impl Into<yaml::Value>) -> Value {
     Value::from_object(Subtree(Node::generated(node)))
 }
 
-/// Returns a port, or nothing where there is none.
+/// Returns the port, or null if there is none.
 pub(super) fn port_or_nothing(port: Option<impl Into<i64>>) -> yaml::Value {
     port.map_or(yaml::Value::Null, |port| yaml::Value::Int(port.into()))
 }
 
-/// Returns the text, or nothing for an empty one.
+/// Returns the string, or null if it is empty.
 pub(super) fn text_or_nothing(text: &str) -> yaml::Value {
     if text.is_empty() { yaml::Value::Null } else { text.into() }
 }
 
-/// What [`merge`] does where both trees have a list.
+/// How [`merge`] combines two lists.
 #[derive(Clone, Copy)]
 pub(super) enum Lists {
     Replace,
     Join,
 }
 
-/// Lays one tree over another: mappings are merged, and scalars replace.
+/// Merges `over` into `base`. Mappings are merged recursively, and scalars replace the old value.
 pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: Lists) -> yaml::Value {
     match (base, over) {
         (base, yaml::Value::Null) => base,

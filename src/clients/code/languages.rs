@@ -1,9 +1,9 @@
-//! The languages, each with a client library of Apache RocketMQ and the files of its program.
+//! The supported languages. Each has an Apache RocketMQ client library and the files of a sample program.
 
 use super::Source::{Same, Template};
 use super::{Language, Protocol, Trust};
 
-/// Every language, in the order of the help.
+/// All languages, in the order in which `--help` lists them.
 pub const ALL: &[&Language] = &[
     &Language {
         word: "java",

@@ -1,9 +1,9 @@
-//! Programs that connect: a small producer and consumer in one, with the addresses of a cluster, and its build file.
+//! Generates sample clients: a small producer and consumer with a cluster's addresses, and its build file.
 //!
-//! Each is a test of the connection as well as code to start from: it sends messages, and ends well only when all of
-//! them have come back.
+//! Each program is both starter code and a connection test. It sends messages, and succeeds only if it receives all of
+//! them.
 //!
-//! **Invariant:** a program differs from another of its language in its addresses and comments alone, and in whether it signs in.
+//! **Invariant:** programs in the same language differ only in addresses, comments and authentication.
 
 mod languages;
 mod template;
@@ -16,22 +16,22 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
 pub use languages::ALL;
 use template::Context;
 
-/// A language, or a framework of one.
+/// A programming language or framework.
 #[derive(Debug)]
 pub struct Language {
-    /// The word for it.
+    /// The value of `--lang`.
     pub word: &'static str,
     /// The files, in the order in which they are printed.
     files: &'static [Source],
-    /// What it speaks to the cluster.
+    /// The protocol of the client library.
     protocol: Protocol,
-    /// How the program is run, in the folder of the files.
+    /// The command that runs the program in its directory.
     run: &'static str,
-    /// What its library makes of TLS.
+    /// How the client library verifies TLS certificates.
     trust: Trust,
 }
 
-/// What a client of RocketMQ speaks.
+/// The protocol of a RocketMQ client.
 #[derive(Clone, Copy, Debug)]
 enum Protocol {
     /// Remoting, to name servers and brokers, or to proxies.
@@ -59,7 +59,7 @@ impl Protocol {
         }
     }
 
-    /// Returns the variable with which a program is given other servers.
+    /// Returns the environment variable that overrides a program's server addresses.
     fn variable(self) -> &'static str {
         match self {
             Self::Remoting | Self::OldRemoting => "RMQ_NAMESRV",
@@ -68,16 +68,16 @@ impl Protocol {
     }
 }
 
-/// Whose certificates a client takes.
+/// Which certificates a client trusts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trust {
-    /// Those of an authority in a file that the program is given.
+    /// Certificates signed by the CA in the file `RMQ_CA`.
     Authority,
-    /// The same, by the variable that gRPC itself reads.
+    /// Certificates signed by a CA in the file `GRPC_DEFAULT_SSL_ROOTS_FILE_PATH`.
     GrpcRoots,
-    /// Anybody's.
+    /// Any certificate: the library does not verify it.
     Anybody,
-    /// It speaks no TLS.
+    /// The library does not support TLS.
     NoTls,
 }
 
@@ -99,35 +99,35 @@ impl Trust {
 /// A file of a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// Its name, without folder: all files of a program lie in one.
+    /// The file name. All files of a program are in one directory.
     pub name: &'static str,
-    /// What is in it.
+    /// The file content.
     pub text: String,
 }
 
-/// What a file is made of.
+/// The name and source of a file.
 #[derive(Debug)]
 enum Source {
-    /// The same for every cluster.
+    /// A file that is the same for every cluster.
     Same(&'static str, &'static str),
-    /// A template that takes [`Context`].
+    /// A template that is rendered with a [`Context`].
     Template(&'static str, &'static str),
 }
 
-/// The topic and the group of consumers that stand in a program until they are changed.
+/// The default topic and consumer group of a program.
 const TOPIC: &str = "my-topic";
 const GROUP: &str = "my-group";
 
-/// Returns the language that a word stands for.
+/// Looks up a language by its `--lang` value.
 pub fn language(word: &str) -> Option<&'static Language> {
     ALL.iter().copied().find(|language| language.word == word)
 }
 
-/// Returns the files of a program for clients at a position.
+/// Returns the files of a program for a client at `position`.
 ///
 /// # Errors
 ///
-/// RMQ060 when no client there can reach the cluster; RMQ090 for a defect of a template.
+/// RMQ060 if such a client cannot reach the cluster; RMQ090 for a bug in a template.
 pub fn files(cluster: &Access, language: &Language, position: Position) -> Result<Vec<File>, Diagnostics> {
     generate(cluster, language, &language.protocol.reach(cluster, position))
 }
@@ -144,7 +144,7 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     if position.is_in_cluster() {
         warnings.extend(assumptions.dns.clone());
     }
-    // The program is a connection test, so it is still useful if a Service or NetworkPolicy is in its way.
+    // The program is a connection test, so it is still useful if a Service or NetworkPolicy blocks it.
     let is_blocked = answer.reach.verdict == Verdict::Fails;
     let reach = if is_blocked { language.protocol.reach(access, position) } else { answer.reach };
     if is_blocked || reach.is_unsure {
@@ -191,7 +191,7 @@ fn generate(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<
     language.files.iter().map(file).collect()
 }
 
-/// Returns the command that makes a topic; nothing without a toolbox to run it in.
+/// Returns the command that creates a topic; `None` if there is no toolbox to run it in.
 pub fn topic_command(cluster: &Access, topic: &str) -> Option<String> {
     let toolbox = cluster.has_toolbox.then(|| naming::toolbox(&cluster.release.name))?;
     let (namespace, cluster_name) = (&cluster.release.namespace, &cluster.cluster_name);
@@ -275,7 +275,7 @@ fn advice(cluster: &Access, reach: &Reach) -> Vec<String> {
     lines
 }
 
-/// Returns the names of the brokers; those of the name servers stand in the program already.
+/// Returns the DNS names of the brokers. Those of the name servers are already in the program.
 fn brokers(reach: &Reach) -> impl Iterator<Item = &Name> {
     let is_given = |name: &Name| {
         reach.name_servers.iter().any(|server| server.rsplit_once(':').is_some_and(|(host, _)| host == name.name))

@@ -1,4 +1,4 @@
-//! The templates of programs: every value becomes a string literal, which all the languages read alike.
+//! Renders the program templates. Every value becomes a string literal that is valid in all supported languages.
 
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
@@ -7,21 +7,21 @@ use serde::Serialize;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// What a template may use.
+/// The values available to a template.
 #[derive(Default, Serialize)]
 pub(super) struct Context {
-    /// Lines for the comment at its head.
+    /// The lines of the header comment.
     pub(super) about: Vec<String>,
     /// The name servers, or for gRPC the proxies: each `host:port`.
     pub(super) servers: Vec<String>,
-    /// The same with `;` between them.
+    /// `servers`, joined with `;`.
     pub(super) server_list: String,
     pub(super) topic: String,
     pub(super) group: &'static str,
-    /// Whether it signs in.
+    /// True if the client authenticates with ACL credentials.
     pub(super) accounts: bool,
     pub(super) tls: bool,
-    /// What to check when it fails, line by line.
+    /// Troubleshooting hints that the program prints on failure, one per line.
     pub(super) advice: Vec<String>,
 }
 
@@ -38,7 +38,7 @@ pub(super) fn render(name: &str, text: &str, context: &Context) -> Result<String
     environment.render_str(text, Value::from(Serde(context))).map_err(|error| failure(name, &error))
 }
 
-/// JSON's string literals are those of Java, Go, Python, JavaScript and YAML as far as printable text goes.
+/// Writes a value as a JSON string, which for printable text is also a Java, Go, Python, JavaScript and YAML literal.
 fn literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     let text = value.as_str().ok_or_else(|| Error::new(ErrorKind::BadEscape, "not a text"))?;
     if value.is_safe() {
@@ -48,7 +48,8 @@ fn literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Res
     output.write_str(&quoted).map_err(Error::from)
 }
 
-/// Java reads escapes in comments too, and JavaScript ends a line at the separators of Unicode.
+/// Removes characters that could end a comment. Java processes escapes in comments too, and JavaScript treats Unicode
+/// separators as line breaks.
 fn comment(text: &str) -> Value {
     let is_kept = |character: &char| !character.is_control() && !['\\', '\u{2028}', '\u{2029}'].contains(character);
     Value::from_safe_string(text.chars().filter(is_kept).collect())

@@ -1,7 +1,7 @@
-//! Names of a cluster for the cluster DNS: what CoreDNS must answer, and how it is told.
+//! Configures CoreDNS to resolve the names that a cluster advertises.
 //!
-//! **Invariant:** what is printed is a part of a Corefile that CoreDNS reads: comments begin with `#`, and whatever is
-//! not ours is asked for further on.
+//! **Invariant:** the output is a valid Corefile fragment. Comments start with `#`, and queries for all other names
+//! fall through.
 
 pub mod corefile;
 pub mod distribution;
@@ -20,30 +20,30 @@ pub use record::{Record, addressed, records};
 pub use snippet::{Snippet, printed, snippet};
 
 words! {
-    /// How CoreDNS is made to answer the names of a cluster.
+    /// How CoreDNS is configured to resolve the names of a cluster.
     Strategy {
-        /// Lines of the `hosts` plugin in the server block that answers everything else.
+        /// Entries for the `hosts` plugin in the default server block.
         Hosts = "hosts",
-        /// A server block of its own for the names.
+        /// A dedicated server block for the names.
         Zone = "zone",
-        /// Lines of the `rewrite` plugin, which lead each name to a Service: no address to maintain.
+        /// `rewrite` rules that map each name to a Service, so there are no addresses to maintain.
         Rewrite = "rewrite",
     }
 }
 
 impl Strategy {
-    /// Returns the one that the values ask for.
+    /// Returns the strategy that the values specify, if any.
     pub fn of(cluster: &Access) -> Option<Self> {
         Self::parse(cluster.dns_strategy.word())
     }
 
-    /// Returns the one that the values ask for, else that with hosts lines.
+    /// Returns the strategy that the values specify. Defaults to `hosts`.
     pub fn of_values(cluster: &Access) -> Self {
         Self::of(cluster).unwrap_or(Self::Hosts)
     }
 }
 
-/// The port on which CoreDNS answers Pods, unless a distribution has chosen another one.
+/// The default port on which CoreDNS serves Pods.
 pub const PORT: u16 = 53;
 
 /// Returns the comment that says which cluster the names belong to.
@@ -52,7 +52,7 @@ fn title(release: &Release, language: Language) -> String {
     title.with(language, &[&release.namespace, &release.name])
 }
 
-/// Returns texts as comments.
+/// Formats texts as `#` comments.
 fn commented(texts: &[String]) -> String {
     let comment = |line: &str| if line.is_empty() { "#\n".to_owned() } else { format!("# {line}\n") };
     texts.iter().flat_map(|text| text.split('\n')).map(comment).collect()

@@ -1,21 +1,21 @@
-//! The words of CoreDNS itself: its plugins, the options of the usual ones, and what it had before.
+//! CoreDNS' built-in plugins, the options of the common ones, and those that were removed.
 //!
-//! A distribution may build CoreDNS with plugins of its own, so an unknown word is never an error. `cargo xtask test
-//! corefile-words` compares the words with the real CoreDNS.
+//! A distribution may build CoreDNS with extra plugins, so an unknown name is never an error.
+//! `cargo xtask test corefile-words` compares these lists with the real CoreDNS.
 
 use crate::diagnostic::{Diagnostic, Sentence, code, nearest, say};
 
-/// The version whose words these are.
+/// The CoreDNS version that these lists describe.
 pub const VERSION: &str = "1.15";
 
-/// Every plugin, in the order of CoreDNS.
+/// All built-in plugins, in CoreDNS' order.
 pub const PLUGINS: &str = "\
 root metadata geoip cancel proxyproto quic grpc_server https https3 timeouts multisocket reload nsid bufsize bind \
 debug trace ready health pprof shed prometheus errors log dnstap local dns64 siit any chaos loadbalance tsig rewrite \
 autopath acl cache header dnssec tls minimal template transfer dynupdate hosts route53 azure clouddns k8s_external \
 kubernetes file auto secondary etcd loop forward grpc erratic whoami on sign view nomad";
 
-/// Plugins of the Corefiles of Kubernetes, each before its options.
+/// The plugins that are common in Kubernetes, each followed by its options.
 pub const OPTIONS: [&str; 10] = [
     "kubernetes endpoint_pod_names pods namespaces endpoint tls labels namespace_labels fallthrough ttl noendpoints \
      zonal ignore kubeconfig multicluster startup_timeout apiserver_qps apiserver_burst apiserver_max_inflight",
@@ -32,7 +32,7 @@ pub const OPTIONS: [&str; 10] = [
     "log class",
 ];
 
-/// What CoreDNS had: a plugin, or one with its option; since when it is gone, and the way out.
+/// Removed plugins and options, each with the version that removed it and the help text.
 const GONE: [(&str, &str, &str); 8] = [
     ("proxy", "1.5.0", "write `forward` in its place"),
     ("federation", "1.7.0", "take it out"),
@@ -44,17 +44,17 @@ const GONE: [(&str, &str, &str); 8] = [
     ("kubernetes transfer", "1.8.0", "use the plugin `transfer`"),
 ];
 
-/// Returns true for a plugin of CoreDNS itself.
+/// Returns true for a built-in plugin.
 pub fn is_plugin(word: &str) -> bool {
     PLUGINS.split(' ').any(|known| known == word)
 }
 
-/// Returns a finding on a plugin that CoreDNS itself does not have.
+/// Returns a diagnostic if the plugin is not built into CoreDNS.
 pub fn plugin(word: &str) -> Option<Diagnostic> {
     unknown(word, word, &say!("plugin `{}`", word), PLUGINS)
 }
 
-/// Returns a finding on an option that a plugin of CoreDNS itself does not take.
+/// Returns a diagnostic if a built-in plugin does not accept the option.
 pub fn option(plugin: &str, word: &str) -> Option<Diagnostic> {
     let known = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
     unknown(word, &format!("{plugin} {word}"), &say!("option `{}` in `{}`", word, plugin), known)

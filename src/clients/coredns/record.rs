@@ -1,4 +1,4 @@
-//! The names that must resolve, and what each must lead to.
+//! The DNS records that clients of a cluster need.
 
 use std::net::Ipv4Addr;
 
@@ -6,30 +6,30 @@ use crate::cluster::reach::{Access, Endpoint, Outside};
 use crate::cluster::{ClusterNode, Role, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// A name of a name server or broker.
+/// The DNS record of a name server or broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// What answers there.
+    /// The role of the server.
     pub role: Role,
-    /// The name that clients dial.
+    /// The name that clients connect to.
     pub name: String,
-    /// The address of the node that it leads to; absent when the values give the node by name.
+    /// The IP address of the node; `None` if the values specify a host name instead.
     pub address: Option<Ipv4Addr>,
-    /// The node as the values give it.
+    /// The node's address as specified in the values.
     pub node: String,
-    /// The port at the node.
+    /// The port on the node.
     pub port: u32,
-    /// The Service inside the Kubernetes cluster that answers in its stead.
+    /// The FQDN of the in-cluster Service for the same server.
     pub service: String,
     /// The port of that Service.
     pub service_port: u32,
 }
 
-/// Returns every name of a cluster that somebody must make resolve, name servers first.
+/// Returns a record for every name that must resolve, name servers first.
 ///
 /// # Errors
 ///
-/// RMQ029 when the cluster is not advertised by names.
+/// RMQ029 if the cluster does not advertise names.
 pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
     let found: Vec<Record> = cluster.endpoints.iter().filter_map(|endpoint| record(cluster, endpoint)).collect();
     if found.is_empty() { Err(nothing(cluster)) } else { Ok(found) }
@@ -39,7 +39,7 @@ pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
 ///
 /// # Errors
 ///
-/// RMQ029 as [`records`]; RMQ030 when the values give a node by name, or manifests lack its address.
+/// RMQ029 as in [`records`]; RMQ030 if a node's address is a host name, or is missing from the manifests.
 pub fn addressed(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
     let found = records(cluster)?;
     let is_unknown =

@@ -1,23 +1,23 @@
-//! What may surprise about the names that the cluster DNS is told, from the values alone.
+//! Checks a cluster's DNS names for pitfalls, using only the values.
 
 use super::Strategy;
 use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// Domains below which anybody can register names.
+/// Public suffixes, under which anyone can register names.
 const PUBLIC: [&str; 24] = [
     "app", "cloud", "cn", "co", "co.uk", "com", "com.au", "com.br", "com.cn", "com.hk", "com.sg", "com.tw", "de",
     "dev", "eu", "fr", "in", "info", "io", "net", "net.cn", "org", "org.cn", "uk",
 ];
 
-/// Returns findings on the names of a cluster, for a command that makes the cluster DNS answer them.
+/// Returns diagnostics about a cluster's names, for the commands that configure the cluster DNS.
 pub fn remarks(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &cluster.external.domain;
     let found = if domain.is_empty() { Some(single_label(cluster)) } else { of_domain(cluster, strategy) };
     found.into_iter().collect()
 }
 
-/// Returns the same with the reminder of [`node_local`].
+/// Like [`remarks`], and adds the reminder from [`node_local`].
 pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let mut found = remarks(cluster, strategy);
     if !found.has_errors() {
@@ -26,7 +26,7 @@ pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
     found
 }
 
-/// What is true of every cluster DNS, for a person who is about to change one.
+/// General notes for a user who is about to change the cluster DNS.
 pub const AFTERWARDS: &str = "\
 Afterwards:
   CoreDNS with the plugin reload reads it within two minutes; no restart is needed.
@@ -79,7 +79,7 @@ fn of_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
     None
 }
 
-/// Returns true for a domain that is another one, or below it.
+/// Returns true if `domain` equals `parent` or is a subdomain of it.
 fn lies_in(domain: &str, above: &str) -> bool {
     let (domain, above) = (domain.to_ascii_lowercase(), above.to_ascii_lowercase());
     domain.strip_suffix(&above).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))

@@ -5,7 +5,7 @@ use crate::cluster::reach::Access;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::{Language, Said};
 
-// Where the lines of each strategy go.
+// Instructions on where to paste the lines of each strategy.
 const HOSTS: Said = Said(
     "This goes into the server block that answers all other names, `.:53 {`. A server block takes one hosts\n\
      block: if there is one already, its lines go in there (`rmq coredns merge` does that).",
@@ -23,19 +23,19 @@ const REWRITE: Said = Said(
      此时 NameServer 的端口是 {}，不是节点端口。",
 );
 
-/// How long an answer may be kept, in seconds: a hosts line that was changed is seen after a minute.
+/// The TTL in seconds, so clients see a changed hosts entry within a minute.
 const TTL: u32 = 60;
 
-/// Lines of a Corefile, without indentation of the first level.
+/// Lines of a Corefile, without the outer indentation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snippet {
-    /// The lines: for `hosts` a whole block of the plugin, for `zone` a server block, for `rewrite` one for each name.
+    /// A plugin block for `hosts`, a server block for `zone`, or one line per name for `rewrite`.
     pub lines: Vec<String>,
-    /// For `hosts`, the lines with addresses alone, which can also go into a block that is there.
+    /// Only the address entries of the `hosts` block, for merging into an existing block.
     pub entries: Vec<String>,
 }
 
-/// Returns the lines for a Corefile; `port` is that of a server block of its own.
+/// Returns the lines for a Corefile. `port` applies to a dedicated server block.
 ///
 /// # Errors
 ///
@@ -49,14 +49,14 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
         addressed(cluster)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
     let mut lines = hosts(&entries);
     if strategy == Strategy::Zone {
-        // Other names in the domain go to the resolver of the node, as they do without this block.
+        // Other names in the domain are forwarded to the node's resolver, as they are without this block.
         let inside = ["errors", "cache 30"].map(str::to_owned).into_iter().chain(lines);
         lines = server_block(cluster, port, inside.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
     }
     Ok(Snippet { lines, entries })
 }
 
-/// Returns the same as a text for people, who paste it: comments say what it is and where it goes.
+/// Returns the snippet as text to paste, with comments that say what it is and where it goes.
 ///
 /// # Errors
 ///
@@ -73,12 +73,12 @@ pub fn printed(cluster: &Access, strategy: Strategy, port: u16, language: Langua
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
 }
 
-/// Returns a block of the plugin `hosts`. `fallthrough` stands last: behind it, an address would be an unknown property.
+/// Returns a `hosts` block. `fallthrough` comes last, because CoreDNS rejects addresses after it.
 fn hosts(entries: &[String]) -> Vec<String> {
     block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
 }
 
-/// Returns the server block that makes `NodeLocal` `DNSCache` ask CoreDNS, at one of `servers`, for the names.
+/// Returns the server block that makes `NodeLocal DNSCache` forward the names to CoreDNS at `servers`.
 pub(super) fn forwarding(cluster: &Access, port: u16, bind: &str, servers: &str) -> Result<Vec<String>, Diagnostics> {
     let bind = Some(bind).filter(|bind| !bind.is_empty()).map(|bind| format!("bind {bind}"));
     let before = ["errors", "cache 30", "reload"].map(str::to_owned);
@@ -92,7 +92,7 @@ fn server_block(cluster: &Access, port: u16, inside: Vec<String>) -> Result<Vec<
     Ok(block(&keys.join(",\n"), inside))
 }
 
-/// Returns the zones of the names: their domain, or without one each name.
+/// Returns the zones to serve: the domain, or each name if there is no domain.
 pub(super) fn zones(cluster: &Access) -> Result<Vec<String>, Diagnostics> {
     let domain = &cluster.external.domain;
     let names = records(cluster)?.into_iter().map(|record| record.name);

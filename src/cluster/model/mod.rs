@@ -1,9 +1,9 @@
-//! What runs of RocketMQ, as far as somebody has said it: what checks read, whoever wrote it.
+//! The model of a RocketMQ deployment that checks read, built from either values or third-party manifests.
 //!
-//! Two roads lead here. Values say everything; manifests say what they say, and the rest is a value too: why it is not
-//! known. A check skips what it does not know.
+//! Values determine everything. Manifests may leave a setting unknown: the model then holds the reason, and checks skip
+//! that setting.
 //!
-//! How clients come in is a part of its own: [`Access`](super::reach::Access).
+//! Client endpoints are modelled separately, in [`Access`](super::reach::Access).
 
 mod values;
 
@@ -12,62 +12,62 @@ use crate::diagnostic::{Diagnostic, Sentence};
 use crate::rocketmq::Version;
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType};
 
-/// A fact, or why nobody said it, as a clause.
+/// A value, or a clause that explains why it is unknown.
 pub type Known<T> = Result<T, Sentence>;
 
-/// Everything of RocketMQ that was described together.
+/// All RocketMQ components in one input.
 #[derive(Clone, Debug)]
 pub struct Model {
-    /// Who described it.
+    /// Whether the input is values or manifests.
     pub road: Road,
     /// True when the user accepts configurations that are known to lose acknowledged messages.
     pub accepts_data_loss: bool,
-    /// How many name servers each cluster has.
+    /// The number of name servers in each cluster.
     pub name_servers: Vec<Fact<u32>>,
-    /// The same one by one.
+    /// The name server Pods.
     pub registries: Vec<Team>,
     /// The controllers that elect masters.
     pub controllers: Vec<Controllers>,
-    /// The brokers, together as far as they are described together.
+    /// The brokers, in sets that share their settings.
     pub brokers: Vec<Brokers>,
     /// The proxies.
     pub proxies: Vec<Proxies>,
-    /// The nodes that are known by name.
+    /// The names of the known Kubernetes nodes.
     pub nodes: Vec<String>,
-    /// The groups of brokers, as far as their names are known.
+    /// The broker groups whose names are known.
     pub groups: Vec<Group>,
     /// Every container.
     pub containers: Vec<Container>,
-    /// The web consoles.
+    /// The RocketMQ Dashboard instances.
     pub consoles: Vec<Console>,
-    /// The sizes of the volumes that hold logs, in bytes.
+    /// The sizes of the log volumes, in bytes.
     pub log_volumes: Vec<Fact<u64>>,
 }
 
 impl Model {
-    /// Returns whose config keys no check could look at, each with the reason.
+    /// Returns `label: reason` for each set of brokers whose config keys could not be checked.
     pub fn unseen(&self) -> Vec<String> {
         let why = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
         self.brokers.iter().filter_map(|one| Some(format!("{}: {}", one.label, why(one)?))).collect()
     }
 }
 
-/// Who described a cluster.
+/// The kind of input that describes a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Road {
-    /// Values of `rmq`.
+    /// `rmq` values.
     Values,
-    /// Manifests of anyone.
+    /// Kubernetes manifests, including third-party ones.
     Manifests,
 }
 
 impl Road {
-    /// Returns the words for whoever reads them: what values call one thing, manifests call another.
+    /// Returns the text for this kind of input, because values and manifests name the same setting differently.
     pub fn words(self, values: impl Into<String>, manifests: impl Into<String>) -> String {
         if self == Self::Values { values.into() } else { manifests.into() }
     }
 
-    /// As [`Self::words`], for sentences that are known in Chinese.
+    /// Like [`Self::words`], for translatable messages.
     pub(crate) fn sentence(self, values: impl Into<Sentence>, manifests: impl Into<Sentence>) -> Sentence {
         if self == Self::Values { values.into() } else { manifests.into() }
     }
@@ -76,31 +76,33 @@ impl Road {
 /// A set of controllers.
 #[derive(Clone, Debug)]
 pub struct Controllers {
-    /// How many.
+    /// The number of replicas.
     pub replicas: Fact<u32>,
-    /// What their knowledge of brokers lies in.
+    /// The kind of volume that stores the Raft log.
     pub store: Known<Fact<PersistenceType>>,
-    /// The same one by one.
+    /// The controller Pods.
     pub team: Team,
 }
 
-/// Pods that stand in for one another.
+/// A group of Pods that are replicas of each other.
 #[derive(Clone, Debug, Default)]
 pub struct Team {
-    /// The workload that makes them, or the first of several.
+    /// The name of the workload that owns the Pods, or of the first one if there are several.
     pub name: String,
-    /// Their names.
+    /// The Pod names.
     pub pods: Vec<String>,
-    /// The node of each, where Kubernetes has no choice.
+    /// The node of each Pod, if the Pods are pinned to nodes.
     pub nodes: Vec<String>,
-    /// True when no node has two of them. For name servers and proxies without a `circle`, that is only a preference.
+    /// True if the Pods run on distinct nodes. For name servers and proxies without a `circle`, the anti-affinity is
+    /// only preferred.
     pub is_apart: bool,
-    /// The same word for all teams of whose Pods no node has two; nothing where others may be on their nodes.
+    /// An anti-affinity key: the Pods of all groups with the same key run on distinct nodes. `None` if other groups may
+    /// share a node with this one.
     pub circle: Option<String>,
 }
 
 impl Team {
-    /// Records that the Pods can run only on these nodes, where that decides how many of them share one.
+    /// Records that the Pods can run only on these nodes, if that determines how many of them share a node.
     pub(crate) fn confine(&mut self, nodes: &[String]) {
         let is_crowded = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
         if self.nodes.is_empty() && is_crowded {
@@ -109,66 +111,66 @@ impl Team {
     }
 }
 
-/// Proxies: any of them serves any client.
+/// A set of proxies. Any replica can serve any client.
 #[derive(Clone, Debug)]
 pub struct Proxies {
-    /// The same one by one, though nobody knows their names.
+    /// The proxy Pods. Their names are placeholders, because a Deployment generates the real ones.
     pub team: Team,
-    /// The node whose address clients outside dial, where that address belongs to one node.
+    /// The node that external clients connect to, if their address belongs to exactly one node.
     pub entrance: Option<String>,
 }
 
-/// Brokers with one description.
+/// A set of brokers that share their settings.
 #[derive(Clone, Debug)]
 pub struct Brokers {
-    /// How messages call them.
+    /// The name of the set in diagnostics.
     pub label: String,
-    /// Their version.
+    /// The RocketMQ version.
     pub version: Known<Fact<Version>>,
-    /// The config keys that they read.
+    /// The config keys that this version reads.
     pub keys: Known<KnownKeys>,
-    /// What their config files set, each key with each value once.
+    /// The entries of the config files, without duplicate key-value pairs.
     pub config: Known<Vec<ConfigEntry>>,
-    /// How the members of a group stay equal.
+    /// The replication mode.
     pub mode: Known<Mode>,
-    /// Members of each group.
+    /// The number of brokers in each group.
     pub replicas: Known<Fact<u32>>,
-    /// Whether members of a group may share a node.
+    /// The Pod anti-affinity between the brokers of a group.
     pub anti_affinity: Known<Fact<AntiAffinity>>,
-    /// What their messages lie in.
+    /// The kind of volume that stores the messages.
     pub store: Known<Fact<PersistenceType>>,
-    /// The volume that was meant for them and lies elsewhere, with the folder in which they write.
+    /// A store volume that is mounted at the wrong path, and the directory that the brokers actually write to.
     pub misplaced: Option<(Fact<String>, String)>,
-    /// How large a claim they ask for, in bytes.
+    /// The requested PVC size in bytes.
     pub claim_size: Option<Fact<u64>>,
-    /// What clients are told as their address.
+    /// The kind of address that the brokers advertise.
     pub advertised: Known<Fact<Advertised>>,
-    /// How clients outside come in.
+    /// How the brokers are exposed to external clients.
     pub exposure: Exposure,
-    /// The groups; none where others of the same group are described elsewhere, and tell of it.
+    /// The Pods of each broker group. A group that spans several sets is listed in only one of them.
     pub teams: Vec<Team>,
-    /// Why the groups are not known; then there are none.
+    /// The reason why the groups are unknown. If set, `teams` is empty.
     pub unknown_teams: Option<Sentence>,
-    /// What it takes until a message counts as stored.
+    /// The replicas required to acknowledge a message.
     pub acknowledged: Known<Acknowledged>,
 }
 
-/// What it takes until a message counts as stored.
+/// The replicas required to acknowledge a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Acknowledged {
-    /// How many brokers of a group must be there, or nothing is taken.
+    /// The minimum number of available brokers for a group to accept messages.
     pub needs: u32,
-    /// How many have the message while all of them are there.
+    /// The number of brokers that store an acknowledged message while all are available.
     pub holders: u32,
 }
 
 impl Brokers {
-    /// Returns the groups, or why they are not known.
+    /// Returns the Pods of each broker group, or the reason why they are unknown.
     pub(crate) fn known_teams(&self) -> Known<&[Team]> {
         self.unknown_teams.clone().map_or(Ok(&self.teams), Err)
     }
 
-    /// Returns true when the members of a group are known to stay equal in this way.
+    /// Returns true if the brokers are known to use this replication mode.
     pub fn is_in(&self, mode: Mode) -> bool {
         self.mode.as_ref() == Ok(&mode)
     }
@@ -177,17 +179,17 @@ impl Brokers {
 /// Brokers with one `brokerName`.
 #[derive(Clone, Debug)]
 pub struct Group {
-    /// How messages call it: by its number, or by the workload that makes it.
+    /// The name of the group in diagnostics: its index, or the name of its workload.
     pub label: String,
-    /// The name servers that know it: no other group of theirs may have its name.
+    /// Identifies the name servers that the group registers with. `brokerName` must be unique among their groups.
     pub registry: String,
     /// `brokerName`.
     pub name: Fact<String>,
-    /// Its members, as far as their ids are known.
+    /// The brokers whose IDs are known.
     pub members: Vec<Member>,
     /// `dLegerPeers`.
     pub peers: Option<Fact<String>>,
-    /// How many Pods are one and the same member, where it is more than one.
+    /// The number of Pods that share one broker ID, if more than one.
     pub repeated: Option<Fact<u32>>,
 }
 
@@ -196,37 +198,37 @@ pub struct Group {
 pub struct Member {
     /// `dLegerSelfId`, or `brokerId`.
     pub id: String,
-    /// Its full DNS name, and the port on which the others find it there.
+    /// The broker's FQDN, and the port that its peers connect to.
     pub address: Known<(String, u32)>,
 }
 
-/// A container, and the Java machine in it.
+/// A container and its JVM.
 #[derive(Clone, Debug)]
 pub struct Container {
-    /// How messages call it: its section of the values, or the workload that makes it.
+    /// The name in diagnostics: the section of the values, or the workload.
     pub name: String,
-    /// What runs in it.
+    /// The component that the container runs.
     pub role: Role,
-    /// What it asks for and may have.
+    /// The container resources and JVM settings.
     pub memory: Memory,
 }
 
-/// A web console.
+/// A RocketMQ Dashboard instance.
 #[derive(Clone, Debug)]
 pub struct Console {
-    /// True when somebody outside can open it.
+    /// True if it is exposed outside the Kubernetes cluster.
     pub is_outside: Fact<bool>,
-    /// True when it asks for a login, or need not.
+    /// True if it requires a login, or if the user explicitly allows access without one.
     pub is_guarded: bool,
 }
 
-/// A finding, and what it hurts.
+/// A finding and the workloads that it affects.
 #[derive(Clone, Debug)]
 pub struct Fault {
     /// The finding.
     pub finding: Diagnostic,
-    /// The line on which it stands.
+    /// The line number of the finding.
     pub line: usize,
-    /// The names of the workloads whose Pods it hurts; none where it is about all of them.
+    /// The names of the affected workloads; empty if all are affected.
     pub workloads: Vec<String>,
 }

@@ -1,4 +1,4 @@
-//! Values → [`Model`].
+//! Builds a [`Model`] from a [`Cluster`].
 
 use super::{Acknowledged, Brokers, Console, Container, Controllers, Group, Member, Model, Proxies, Road, Team};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Login, Process, Replication, Role, naming};
@@ -67,7 +67,7 @@ fn name_servers(cluster: &Cluster) -> Team {
     placed(team, &cluster.name_servers.process)
 }
 
-/// An address that several nodes have moves to one that is left.
+/// Proxies depend on one node only if no other node has the same address: a shared address fails over.
 fn proxies(cluster: &Cluster, found: &crate::cluster::Proxies) -> Proxies {
     let address = found.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
@@ -84,7 +84,7 @@ fn is_apart(cluster: &Cluster) -> bool {
     *cluster.brokers.anti_affinity == AntiAffinity::Required
 }
 
-/// A volume of a node keeps its broker there.
+/// Returns the Pods of a broker group. A local volume pins a broker to its node.
 fn team(cluster: &Cluster, group: &BrokerGroup) -> Team {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let nodes = group.members.iter().filter_map(|member| cluster.nodes.get(member.node?));
@@ -107,7 +107,7 @@ impl From<&Cluster> for Acknowledged {
         };
         match *cluster.mode {
             Mode::Dledger => Self { needs: members / 2 + 1, holders: members / 2 + 1 },
-            // Every broker that is in step has it.
+            // Every in-sync replica stores the message.
             Mode::Controller => Self { needs: least, holders: members },
             Mode::Replicated => Self { needs: least, holders: least },
             Mode::Standalone => Self { needs: 1, holders: 1 },
@@ -115,7 +115,7 @@ impl From<&Cluster> for Acknowledged {
     }
 }
 
-/// A broker whose load balancer has no address yet goes by its name in the Kubernetes cluster.
+/// A broker whose load balancer has no address yet advertises its in-cluster DNS name.
 fn advertised(cluster: &Cluster) -> Fact<Advertised> {
     let external = &cluster.external;
     let is_unknown = cluster.groups.iter().flat_map(|group| &group.members).any(|member| member.entrance.is_none());

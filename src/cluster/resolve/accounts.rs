@@ -1,4 +1,4 @@
-//! Errors in the accounts. They are found here, because only the values know where each account is written.
+//! Validates ACL users. This happens during resolution, because only the values have the location of each user.
 
 use std::collections::BTreeSet;
 
@@ -38,13 +38,13 @@ fn rules(input: &Input<'_>, index: usize, user: &User, diagnostics: &mut Diagnos
     }
 }
 
-/// Returns the command that makes the Secret of an account with a random password.
+/// Returns the command that creates an ACL user's Secret with a random password.
 pub fn command(namespace: &str, secret: &str, is_admin: bool) -> String {
     let name = if is_admin { " --from-literal=username=admin" } else { "" };
     format!("kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}", password())
 }
 
-/// Returns a shell expression that gives a random password.
+/// Returns a shell expression that generates a random password.
 pub fn password() -> &'static str {
     "$(head -c 99 /dev/urandom | base64 -w 0 | tr -d +/= | head -c 32)"
 }

@@ -1,4 +1,4 @@
-//! Broker groups: names, ports, peers and advertised addresses of every member.
+//! Resolves broker groups: the name, ports, peers and advertised address of every broker.
 
 use super::{Input, process};
 use crate::cluster::{
@@ -8,13 +8,13 @@ use crate::cluster::{
 use crate::rocketmq::ports;
 use crate::values::{Exposure, GroupOverride, Mode, PersistenceType};
 
-/// The user and group `rocketmq` of the official images.
+/// The UID and GID of `rocketmq` in the official images.
 pub(super) const ROCKETMQ_UID: i64 = 3000;
 
-/// Where the claim `store` is mounted; fixed, because a StatefulSet's claims cannot change.
+/// The mount path of the `store` PVC. It is fixed, because `volumeClaimTemplates` are immutable.
 pub(super) const STORE_PATH: &str = "/home/rocketmq/store";
 
-/// The first broker port when it is a node port too: in the static band of the API server's default range.
+/// The first broker port if brokers use node ports. It is in the static band of the default node port range.
 const FIRST_NODE_PORT: u16 = 30011;
 
 pub(super) fn brokers(input: &Input<'_>, image: &Image, external: &External) -> Brokers {
@@ -48,7 +48,7 @@ pub(super) fn groups(input: &Input<'_>, release: &Release, external: &External) 
 fn first_port(input: &Input<'_>, external: &External) -> Fact<u32> {
     let port = match input.values.broker.port {
         0 => match *external.exposure {
-            // A process cannot listen in the range of node ports: kube-proxy takes those connections.
+            // A process cannot listen in the node port range: kube-proxy intercepts those connections.
             Exposure::Inside | Exposure::LoadBalancer | Exposure::HostNetwork => ports::BROKER,
             Exposure::NodePort => FIRST_NODE_PORT,
         },
@@ -72,7 +72,7 @@ fn entries<'a>(
         .collect()
 }
 
-/// What the names, ports and nodes of members are worked out from.
+/// Derives the names, ports and nodes of the brokers.
 struct Slots<'a> {
     input: &'a Input<'a>,
     release: &'a Release,
@@ -107,8 +107,8 @@ impl Slots<'_> {
         }
     }
 
-    /// Brokers of several groups share the network of a node: there the port above the main one is free, and in a Pod's own
-    /// network every group has the same.
+    /// Returns the replication or Raft port. On the host network, groups can share a node, so each uses its main port
+    /// plus one. Otherwise all groups use the same port.
     fn copy_port(&self, group: u32) -> u32 {
         match (*self.external.exposure, self.input.values.mode) {
             (Exposure::HostNetwork, _) => self.port(group, 0).saturating_add(1),
@@ -126,7 +126,7 @@ impl Slots<'_> {
             Mode::Controller | Mode::Replicated | Mode::Dledger => {
                 usize::try_from(ordinal).ok().filter(|index| *index < nodes)
             }
-            // Brokers without copies go round the nodes, so that the loss of one costs as few as can be.
+            // Standalone brokers are assigned round-robin, so that a node failure affects as few as possible.
             Mode::Standalone => usize::try_from(group).ok().and_then(|group| group.checked_rem(nodes)),
         };
         let entrance = self.entrance(&pod, node);
@@ -171,7 +171,7 @@ fn chosen(overrides: Option<&GroupOverride>, field: fn(&GroupOverride) -> &Strin
     overrides.map(field).filter(|value| !value.is_empty()).map_or_else(|| default.to_owned(), Clone::clone)
 }
 
-/// Peers are named by their ordinal: the id must be one character and a number, or RocketMQ cannot read it.
+/// Returns `dLegerPeers`. IDs derive from the ordinal: RocketMQ can only parse one character followed by a number.
 fn peers(overrides: Option<&GroupOverride>, members: &[Member], port: u32) -> String {
     match overrides {
         Some(overrides) if !overrides.peers.is_empty() => overrides.peers.join(";"),

@@ -1,4 +1,4 @@
-//! The controllers, in Pods of their own or inside the name servers.
+//! Resolves the controllers, which run in their own Pods or are embedded in the name servers.
 
 use super::{Input, addresses, process};
 use crate::cluster::{Controllers, Image, Release, Role, naming};

@@ -1,12 +1,12 @@
-//! Image references: which version, from which registry.
+//! Resolves image references: the tag and the registry.
 
 use super::Input;
 use crate::cluster::{Fact, Image, image_reference};
 use crate::diagnostic::{Diagnostic, code, say};
 use crate::rocketmq::{self, Version};
 
-/// Says that the image holds another version than the one that is set: its folder bears the version, and Java would find
-/// no class in the other one.
+/// Reports an image tag that contradicts `version`. The installation directory is named after the version, so the class
+/// path would be wrong.
 pub(super) fn other_version(input: &Input<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
     let image = &input.values.image;
     let of_tag = rocketmq::Image::of(&format!("{}:{}", image.repository, image.tag)).version()?;
@@ -34,7 +34,7 @@ pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {
     }
 }
 
-/// Returns the reference as it is pulled: at the mirror registry, when there is one, in place of its own registry.
+/// Returns the reference to pull, which uses the mirror registry if one is set.
 pub(super) fn mirrored(input: &Input<'_>, reference: &str) -> String {
     image_reference::mirrored(&input.values.image.registry, reference)
 }

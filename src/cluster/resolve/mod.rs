@@ -1,7 +1,7 @@
-//! Values → [`Cluster`]: every derived name, port and address is worked out here, once.
+//! Resolves values to a [`Cluster`]. Every derived name, port and address is computed here, once.
 //!
-//! What contradicts itself is found by the checks on the finished cluster; what has no effect is found here, because
-//! only the values know what was asked for.
+//! Lint checks find contradictions in the resolved cluster. Keys that have no effect are reported here, because only
+//! the values show which keys the user set.
 
 mod accounts;
 mod brokers;
@@ -31,7 +31,7 @@ pub use accounts::{command as secret_command, password as password_command};
 pub use release::RequestedRelease;
 pub use tls::command as certificate_command;
 
-/// The values with their places: what every part of this module reads from.
+/// The values and their source locations.
 struct Input<'a> {
     loaded: &'a Loaded,
     values: &'a Values,
@@ -43,7 +43,7 @@ impl<'a> Input<'a> {
         Fact { value, field: field.to_owned(), location, section: self.section(field) }
     }
 
-    /// A fact whose value takes several lines: messages point at its key.
+    /// Returns a [`Fact`] for a multi-line value. Diagnostics point at its key.
     fn block<T>(&self, field: &str, value: T) -> Fact<T> {
         let section = self.section(field);
         Fact {
@@ -66,7 +66,7 @@ impl<'a> Input<'a> {
         Jvm { heap: amount("heap", heap), direct, options: options.to_vec() }
     }
 
-    /// The nearest key that an input gives; the whole file is no place to point at.
+    /// Returns the location of the nearest key in the input, or `None` if that would be the whole file.
     fn section(&self, field: &str) -> Option<Location> {
         self.loaded.key_location(field).filter(|location| Some(*location) != self.loaded.tree.location)
     }
@@ -77,19 +77,20 @@ impl<'a> Input<'a> {
 }
 
 impl Cluster {
-    /// Returns true when brokers need a container beside them: under controllers, or where replicas miss the offsets of consumers.
+    /// Returns true if brokers need the coordinator sidecar: in controller mode, or if this version fails to replicate
+    /// consumer offsets.
     fn needs_coordinator(&self) -> bool {
         *self.mode == Mode::Controller || (*self.mode == Mode::Replicated && self.version.replicas_miss_positions())
     }
 
-    /// Returns true when that container is needed and not switched off.
+    /// Returns true if the coordinator sidecar is needed and enabled.
     pub(crate) fn has_coordinator(&self) -> bool {
         self.needs_coordinator() && self.brokers.coordinator.enabled
     }
 
-    /// Returns true when the config that a broker started with is mounted as a file of its own, for its probes to read.
+    /// Returns true if a broker's startup config is also mounted as a separate file, for its probes to read.
     ///
-    /// A config that is merged with a Secret is a copy already, which an init container has made.
+    /// A config that is merged with a Secret needs no such mount: an init container has already copied it.
     pub(crate) fn keeps_own_config(&self) -> bool {
         let is_merged = self.acl.is_some() || !self.brokers.config_secret.is_empty();
         matches!(*self.mode, Mode::Controller | Mode::Replicated) && !is_merged
@@ -99,7 +100,8 @@ impl Cluster {
 /// Resolves values into the cluster that they describe.
 ///
 /// # Diagnostics
-/// RMQ013 for nodes without an address and for names that a Pod has already, RMQ015 and RMQ016 for the release, RMQ017 for keys without effect, RMQ018 and RMQ019 for the version.
+/// RMQ013 for nodes without an address and for names that a Pod already uses, RMQ015 and RMQ016 for the release, RMQ017
+/// for keys without effect, RMQ018 and RMQ019 for the version.
 pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster> {
     let mut diagnostics = Diagnostics::new();
     let input = Input { loaded, values: &loaded.values };
@@ -157,7 +159,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     Report::done(cluster).after(diagnostics)
 }
 
-/// Annotations with which kubectl and kustomize remember the document itself are not for the objects made of it.
+/// Returns false for kubectl's and kustomize's bookkeeping annotations, which must not propagate to rendered objects.
 fn is_for_all(annotation: &str) -> bool {
     let domain = annotation.split('/').next().unwrap_or_default();
     let of_kustomize =
@@ -173,7 +175,8 @@ fn nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
     input.block("nodes", nodes.collect())
 }
 
-/// Where clients come in at nodes, every address is given to them: as that of a broker, of a name server or of the console.
+/// Reports nodes without an address when clients connect through nodes. Any node's address may be given to them, for a
+/// broker, a name server or the console.
 fn without_address(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     let nodes =
         cluster.nodes.iter().filter(|node| cluster.external.exposure.leads_to_nodes() && node.address.is_empty());
@@ -205,7 +208,7 @@ fn external(input: &Input<'_>) -> External {
     }
 }
 
-/// Returns the addresses of all Pods of a StatefulSet, as `HOST:PORT`, by names that the Pods' own DNS knows.
+/// Returns the in-cluster `host:port` of every Pod of a StatefulSet.
 fn addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (count, port): (u32, u16)) -> Vec<String> {
     let headless = naming::headless(stateful_set);
     let address = |ordinal| {
@@ -216,7 +219,7 @@ fn addresses(input: &Input<'_>, release: &Release, stateful_set: &str, (count, p
     (0..count).map(address).collect()
 }
 
-/// Returns a program with its `image`, mirrored and as it was written.
+/// Resolves the settings of a component. `image` uses the mirror registry and `origin` does not.
 fn process(
     input: &Input<'_>,
     role: Role,

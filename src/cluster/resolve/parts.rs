@@ -1,4 +1,4 @@
-//! Everything beside the brokers: name servers, proxies, console, metrics, toolbox, smoke test.
+//! Resolves the remaining components: name servers, proxies, console, metrics, toolbox and smoke test.
 
 use super::images::mirrored;
 use super::{Input, addresses, process};
@@ -9,7 +9,7 @@ use crate::cluster::{
 use crate::rocketmq::{Version, ports};
 use crate::values::{Exposure, ServiceType, Values};
 
-/// The console that Apache publishes.
+/// The image repository of the official RocketMQ Dashboard.
 const DASHBOARD_REPOSITORY: &str = "apacherocketmq/rocketmq-dashboard";
 
 pub(super) fn name_servers(input: &Input<'_>, image: &Image, release: &Release, external: &External) -> NameServers {
@@ -56,7 +56,7 @@ pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, exter
     })
 }
 
-/// Every node leads to a node port, so one address does for all.
+/// Returns `address`, or else the address of the first node. Every node serves a node port, so any node will do.
 fn any_node(input: &Input<'_>, address: &str) -> Option<Entrance> {
     let first = input.values.nodes.first().map_or("", |node| &node.address);
     let address = [address, first].into_iter().find(|address| !address.is_empty())?;
@@ -89,8 +89,8 @@ pub(super) fn console(input: &Input<'_>, version: &Fact<Version>) -> Option<Cons
     })
 }
 
-/// Where clients need accounts, the console must not be the way around them: it signs in as the administrator, and shows the
-/// passwords of all accounts to users of its own.
+/// Chooses how the console authenticates users. With ACL enabled, it must use the ACL users: it connects as the
+/// administrator, and would show all passwords to its own users.
 fn login(values: &Values) -> Login {
     let auth = &values.console.auth;
     match auth.existing_secret.as_str() {

@@ -1,4 +1,4 @@
-//! The release's name and namespace, from the command line and from the document.
+//! Resolves the release name and namespace from the command line and the document.
 
 use std::path::Path;
 
@@ -9,18 +9,18 @@ use crate::values::Located;
 
 const DEFAULT_NAMESPACE: &str = "default";
 
-/// The name and namespace that the caller asked for, if it did.
+/// The name and namespace that the caller requested, if any.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RequestedRelease {
-    /// The name.
+    /// The release name.
     pub name: Option<String>,
     /// The Kubernetes namespace.
     pub namespace: Option<String>,
-    /// The namespace that Helm hands to its plugins: that of its own `-n`, else of the kube context, else `default`.
+    /// The namespace that Helm passes to plugins: from `-n`, else from the kube context, else `default`.
     pub helm_namespace: Option<String>,
 }
 
-/// A name or namespace that the caller asks for, with where it was asked for.
+/// A requested name or namespace, and where the request came from.
 struct Wish<'a> {
     text: &'a str,
     place: &'static str,
@@ -31,7 +31,7 @@ impl RequestedRelease {
     /// The name of a cluster when neither the request nor the values give one.
     pub(crate) const DEFAULT_NAME: &str = "rocketmq";
 
-    /// Returns the Kubernetes namespace of objects that name none, where the caller is sure of it.
+    /// Returns the namespace for objects that specify none, if the caller determines it.
     pub fn known_namespace(&self) -> Option<&str> {
         self.namespace.as_deref().or_else(|| self.helm_wish())
     }
@@ -44,9 +44,9 @@ impl RequestedRelease {
         self.name.as_deref().map(|text| Wish::on_command_line("name", text))
     }
 
-    /// Helm takes `-n` away from the arguments of its plugins and always hands over a namespace.
+    /// Returns the requested namespace. Helm strips `-n` from a plugin's arguments and always passes a namespace.
     ///
-    /// It hands over `default` when the user has named none, so that does not count.
+    /// Helm passes `default` if the user specified none, so that value is ignored.
     fn namespace_wish(&self) -> Option<Wish<'_>> {
         let given = self.namespace.as_deref().map(|text| Wish::on_command_line("namespace", text));
         given.or_else(|| self.helm_wish().map(Wish::from_helm))
@@ -105,7 +105,7 @@ fn agree(what: &str, wish: Option<Wish<'_>>, written: Option<&Located>, default:
     }
 }
 
-/// A Service name must begin with a letter (RFC 1035), a namespace need not (RFC 1123).
+/// Validates a DNS label. A Service name must start with a letter (RFC 1035), but a namespace need not (RFC 1123).
 fn check_label(what: &str, value: &str, written: Option<&Located>, letter_first: bool) -> Option<Diagnostic> {
     let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     let starts = value.starts_with(|c: char| c.is_ascii_lowercase() || (!letter_first && c.is_ascii_digit()));

@@ -1,7 +1,7 @@
-//! Names inside Pods that `rmq` gives itself, and that the lists of the values must not give again.
+//! Names that `rmq` uses inside Pods, and that the values must therefore not reuse.
 //!
-//! The API server refuses a Pod with two containers, volumes or mount paths of one name, and a server-side apply of two
-//! environment variables of one name.
+//! The API server rejects a Pod with duplicate container names, volume names or mount paths. Server-side apply also
+//! rejects duplicate environment variables.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use super::Input;
 use crate::cluster::{Cluster, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// What the Pods of a component hold already.
+/// The names that `rmq` uses in the Pods of a component.
 struct Pod {
     field: &'static str,
     container: &'static str,
@@ -105,10 +105,10 @@ const PODS: [Pod; 9] = [
     },
 ];
 
-/// Volumes and a container that a Pod has where accounts are needed.
+/// The names of the volumes and the init container that ACL adds to a Pod.
 const OF_ACCOUNTS: &[&str] = &["credentials", "secrets"];
 
-/// What a Pod has where TLS is spoken, or where the platform gives it a user.
+/// Returns the names that a Pod also uses with TLS, or with a UID that the platform assigns.
 fn of_security(cluster: &Cluster, field: &'static str) -> Pod {
     let has_tls = cluster.tls.is_some();
     let env: &[&str] = match field {
@@ -121,7 +121,7 @@ fn of_security(cluster: &Cluster, field: &'static str) -> Pod {
     Pod { field, container: "", env, volumes, mounts }
 }
 
-/// Says which names of the values a Pod has already, from `rmq` or from an earlier item.
+/// Reports names in the values that `rmq` or an earlier item already uses in the same Pod.
 pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for pod in PODS {
         let security = of_security(cluster, pod.field);
@@ -149,7 +149,7 @@ fn mounts<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a str> {
     pod.mounts.iter().copied().chain(stores).chain(own_config).chain([naming::JOINED_CONFIG_DIR]).collect()
 }
 
-/// Reports each item of these lists whose `key` is a name of `rmq`, or of an earlier item.
+/// Reports each item of `lists` whose `key` is reserved or duplicates an earlier item.
 fn check_names(input: &Input<'_>, field: &str, lists: &[&str], key: &str, ours: &[&str], found: &mut Diagnostics) {
     let mut seen = BTreeSet::new();
     seen.extend(ours.iter().copied());
@@ -172,7 +172,7 @@ fn check_names(input: &Input<'_>, field: &str, lists: &[&str], key: &str, ours: 
     }
 }
 
-/// A store over another mount hides it, and one over the root hides Java.
+/// Reports a store path that would hide another mount, or the root file system with the JVM.
 fn store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let broker = PODS.iter().find(|pod| pod.field == "broker");
     let taken = broker.map_or(&[] as &[&str], |pod| pod.mounts);

@@ -1,4 +1,4 @@
-//! Certificates: where they come from.
+//! Resolves the source of the TLS certificate.
 
 use super::Input;
 use crate::cluster::{Fact, Release, naming};
@@ -25,7 +25,7 @@ pub(super) fn tls(input: &Input<'_>, release: &Release, diagnostics: &mut Diagno
     Some(fact.with(tls))
 }
 
-/// Returns the command that makes the Secret of a certificate.
+/// Returns the command that creates a TLS Secret.
 pub fn command(namespace: &str, secret: &str) -> String {
     format!("kubectl -n {namespace} create secret tls {secret} --cert=tls.crt --key=tls.key")
 }

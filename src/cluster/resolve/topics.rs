@@ -1,4 +1,4 @@
-//! Topics and groups of consumers, and what brokers would refuse of them.
+//! Resolves topics and consumer groups, and reports those that brokers would reject.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +40,7 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
     }
 }
 
-/// A typo in a rule locks a client out, and only that client reports it.
+/// Warns about ACL rules for undeclared topics. A typo in a rule locks a client out, and only that client reports it.
 fn check_rules(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
     let rules = users.flat_map(|(user, account)| account.rules.iter().enumerate().map(move |rule| (user, rule)));
@@ -57,7 +57,7 @@ fn check_rules(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnosti
     }
 }
 
-/// Returns what has a topic of this name already.
+/// Returns the kind of object, cluster or broker group, for which RocketMQ itself creates a topic with this name.
 fn owner(cluster: &Cluster, topic: &str) -> Option<&'static str> {
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
         return Some("cluster");

@@ -1,11 +1,11 @@
-//! Keys that were set and that the rest of the values makes ineffective.
+//! Reports keys that are set but have no effect because of other values.
 
 use super::Input;
 use crate::cluster::{Advertised, Cluster, Metrics};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, Values};
 
-/// Says which set keys change nothing, and which other key is the cause.
+/// Reports each key that has no effect, and the setting that causes this.
 pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut unused = Unused { input, values: input.values, cluster, diagnostics };
     unused.external();
@@ -25,7 +25,7 @@ struct Unused<'a> {
 }
 
 impl Unused<'_> {
-    /// Reports those of these fields that are set.
+    /// Reports each of `fields` that is set.
     fn add(&mut self, fields: &[&str], reason: &str) {
         let loaded = self.input.loaded;
         for field in fields.iter().filter(|field| loaded.is_set(field)) {
@@ -35,7 +35,7 @@ impl Unused<'_> {
         }
     }
 
-    /// Reports every key of a section, but for its switch and those that are spared.
+    /// Reports every key of a section, except `enabled` and the keys in `except`.
     fn section(&mut self, section: &str, spared: &[&str], reason: &str) {
         let entries = self.input.node(section).and_then(|node| node.as_mapping());
         for key in entries.into_iter().flatten().map(|entry| entry.key.as_str()) {
@@ -138,7 +138,7 @@ impl Unused<'_> {
     fn metrics(&mut self) {
         let metrics = &self.values.metrics;
         if !metrics.enabled {
-            // These three have a switch of their own, and a check refuses it without metrics.
+            // These three have their own `enabled` key, and a check rejects them if metrics are disabled.
             self.section("metrics", &["podMonitor", "alerts", "dashboard"], "`metrics.enabled` is false");
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
             self.add(&["metrics.exporter"], "brokers of this version have metrics of their own, and no exporter runs");

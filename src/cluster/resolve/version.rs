@@ -1,4 +1,4 @@
-//! The RocketMQ version and the key table that holds for it.
+//! Resolves the RocketMQ version and its table of config keys.
 
 use super::Input;
 use crate::cluster::{Fact, KnownKeys};

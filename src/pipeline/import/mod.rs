@@ -40,7 +40,7 @@ const BOOKKEEPING: [&str; 3] = ["dataVersion", "mappingDataVersion", "exportTime
 /// The result of an import.
 #[derive(Clone, Debug, Default)]
 pub struct Imported {
-    /// Values.
+    /// The imported values, as YAML.
     pub values: String,
     /// The Secrets that the values refer to, as manifests. Empty if there are no accounts.
     pub secrets: String,

@@ -12,7 +12,7 @@ macro_rules! reasons {
             #[cfg(all(test, feature = "chinese"))]
             const ALL: &[Self] = &[$(Self::$name),+];
 
-            /// Returns the message, which ends with a gap for the list of entries.
+            /// Returns the message, which ends with a placeholder for the list of entries.
             pub(super) fn message(self) -> &'static str {
                 match self {
                     $(Self::$name => concat!($message, ": {}")),+

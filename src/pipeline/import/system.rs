@@ -30,9 +30,9 @@ const TOPICS: [&str; 15] = [
     "rmq_sys_INDEX",
     "rmq_sys_wheel_timer",
 ];
-/// The name of the cluster follows.
+/// A topic prefix that is followed by the cluster name.
 const REVIVE_PREFIX: &str = "rmq_sys_REVIVE_LOG_";
-/// The name of the broker follows.
+/// A topic prefix that is followed by the broker name.
 const MEMBER_PREFIX: &str = "rmq_sys_SYNC_BROKER_MEMBER_";
 
 const GROUPS: [&str; 13] = [

@@ -1,4 +1,4 @@
-//! What shows that a cluster works, and what people do with it first.
+//! The steps after the manifests are applied: verification and first use.
 
 use super::{Phase, Step, step};
 use crate::clients::code::topic_command;
@@ -25,12 +25,13 @@ pub(super) fn rollout(cluster: &Cluster) -> String {
     cluster.groups.iter().map(status).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns what selects the Jobs of a component, and their Pods.
+/// Returns the label selector for a component's Jobs and their Pods.
 fn selector(cluster: &Cluster, role: Role) -> String {
     format!("app.kubernetes.io/instance={},app.kubernetes.io/component={}", cluster.release.name, role.label())
 }
 
-/// Deletes earlier Jobs first, and waits for their Pods to go: the other commands would report their result too.
+/// Returns the step that runs the smoke test. It first deletes earlier Jobs and their Pods, whose results the other
+/// commands would otherwise include.
 pub(super) fn smoke_test(cluster: &Cluster, create: &str) -> Step {
     let namespace = &cluster.release.namespace;
     let selector = selector(cluster, Role::SmokeTest);
@@ -44,7 +45,7 @@ pub(super) fn smoke_test(cluster: &Cluster, create: &str) -> Step {
     step(Phase::Try, MESSAGE, &[], text)
 }
 
-/// The Services whose addresses somebody must tell to brokers, proxies or clients.
+/// Returns the `LoadBalancer` Services whose addresses brokers, proxies or clients need to know.
 fn load_balanced(cluster: &Cluster) -> Vec<String> {
     let release = &cluster.release.name;
     let is_balanced = *cluster.external.exposure == Exposure::LoadBalancer;
@@ -55,9 +56,9 @@ fn load_balanced(cluster: &Cluster) -> Vec<String> {
     balanced.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
 }
 
-/// Returns the step that tells the addresses of load balancers, where the values lack some.
+/// Returns the step that collects load balancer addresses, if any are missing from the values.
 ///
-/// Kubernetes gives the addresses, and brokers must know them: so the first manifests cannot have them.
+/// Brokers must know these addresses, but Kubernetes assigns them only after the first apply.
 pub(super) fn balancers(cluster: &Cluster) -> Option<Step> {
     let is_known = |service: &String| cluster.external.load_balancer_at(service).is_some();
     if load_balanced(cluster).iter().all(is_known) {

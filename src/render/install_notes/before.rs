@@ -1,4 +1,4 @@
-//! What must be there before a cluster starts.
+//! The prerequisites for installing a cluster.
 
 use std::fmt::Write;
 
@@ -38,7 +38,7 @@ fn node_port_range(cluster: &Cluster) -> Option<Step> {
     node_ports::needs_other_range(cluster).then(|| before(about, &[], flag))
 }
 
-/// The namespace comes first, because the Secrets are made in it.
+/// The namespace must exist before the Secrets are created in it.
 fn namespace(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
     let about = Said("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
@@ -61,7 +61,7 @@ fn pull_secrets(cluster: &Cluster) -> Option<Step> {
     (!lines.is_empty()).then(|| before(about, &[], lines.join("\n")))
 }
 
-/// Without a class a claim waits for a default one, and a fresh kubeadm cluster has none.
+/// A PVC without a storage class needs a default class, and a new kubeadm cluster has none.
 fn storage_class(cluster: &Cluster) -> Option<Step> {
     let about = Said(
         "See that one storage class is marked (default); without it the brokers stay Pending",

@@ -1,6 +1,6 @@
-//! How a cluster comes to Kubernetes: what is done before, how it is applied, and how it is tried; for each tool that people use.
+//! Installation instructions for each supported tool: prerequisites, applying the manifests, and verification.
 //!
-//! The steps stand once: the page shows them for a tool, and a terminal gets them as text.
+//! The steps are defined once, for both the web UI and the terminal.
 
 mod after;
 mod before;
@@ -15,56 +15,56 @@ use crate::macros::words;
 
 pub use terminal::{Typed, next_steps};
 
-/// A way to bring a cluster to Kubernetes.
+/// The instructions for installing a cluster with one tool.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Way {
-    /// The word for it.
+    /// The identifier of the tool, such as `helm3`.
     pub word: &'static str,
-    /// The tool, as its makers write it.
+    /// The display name of the tool, such as `Helm 3`.
     pub title: &'static str,
-    /// What is done, in order; the values lie in `values.yaml`.
+    /// The steps, in order. They assume that the values are in `values.yaml`.
     pub steps: Vec<Step>,
 }
 
 words! {
-    /// When a step is done.
+    /// The installation phase that a step belongs to.
     Phase {
-        /// What must be there, or Pods wait for it.
+        /// Prerequisites, without which Pods do not start.
         Before = "before",
-        /// The cluster itself.
+        /// Applying the manifests.
         Apply = "apply",
-        /// What shows that it works, and what people do first.
+        /// Verification and first use.
         Try = "try",
     }
 }
 
-/// One step of a way.
+/// One installation step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Step {
-    /// When it is done.
+    /// The phase of the step.
     pub phase: Phase,
-    /// What it is for, without the last point.
+    /// The description, without a final period.
     pub about: String,
-    /// The same in Chinese.
+    /// The description in Chinese.
     pub about_zh: String,
-    /// The commands, or the file; empty where there is none.
+    /// The commands or the file content. May be empty.
     pub text: String,
-    /// The same for each machine, where commands belong to one: they run as they are.
+    /// For commands that run on nodes, the same commands grouped by node and ready to run.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub machines: Vec<Machine>,
 }
 
-/// What is typed on one machine.
+/// The commands to run on one node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Machine {
-    /// The name of the node; nothing for every node.
+    /// The name of the node; `None` means every node.
     pub node: Option<String>,
     /// The commands.
     pub text: String,
 }
 
-/// Returns every way, the plainest first.
+/// Returns the instructions for every tool, the simplest first.
 pub fn ways(cluster: &Cluster) -> Vec<Way> {
     let release = &cluster.release;
     let ways = [

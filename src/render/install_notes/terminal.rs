@@ -1,4 +1,4 @@
-//! The steps as lines for a terminal, and below them the addresses for clients.
+//! Formats the installation steps for a terminal, followed by the addresses for clients.
 
 use super::{Phase, Step, after, before, step};
 use crate::cluster::reach::{Access, Position};
@@ -6,12 +6,12 @@ use crate::cluster::{Advertised, Cluster, Role};
 use crate::i18n::{Language, Said};
 use crate::values::Mode;
 
-/// The commands that bring the manifests to Kubernetes, as this user types them.
+/// The commands that render and apply the manifests, matching how the user invoked `rmq`.
 #[derive(Clone, Debug)]
 pub struct Typed {
-    /// Prints the manifests.
+    /// The command that prints the manifests.
     pub render: String,
-    /// Applies them.
+    /// The command that applies the manifests.
     pub apply: String,
 }
 
@@ -23,10 +23,10 @@ impl Typed {
     }
 }
 
-/// Returns the steps, numbered, each with the commands to copy, and the addresses for clients.
+/// Returns the numbered steps with their commands, and the addresses for clients.
 pub fn next_steps(cluster: &Cluster, typed: &Typed, language: Language) -> String {
     let access = Access::from(cluster);
-    // Kubernetes before 1.37 stops a broker although another one is down.
+    // Before 1.37, a rolling update stops a broker even if another one is already down.
     let apply = Said(
         "Apply, and wait for the brokers. In a running cluster, wait for them first as well",
         "部署，并等待 Broker 就绪。更新运行中的集群时，部署之前也要先等它们就绪",
@@ -70,7 +70,7 @@ fn headline(cluster: &Cluster, language: Language) -> String {
     all.with(language, &[&cluster.version.to_string(), &brokers, &servers, &cluster.release.namespace])
 }
 
-/// Returns where clients that speak gRPC come in, if they can.
+/// Returns the line with the gRPC endpoints, if there are any.
 fn grpc(access: &Access, language: Language) -> Option<String> {
     let [inside, outside] = [Position::SameNamespace, Position::Outside].map(|from| access.reach_by_grpc(from));
     let inside = inside.name_servers.first()?;

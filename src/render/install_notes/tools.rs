@@ -1,17 +1,17 @@
-//! The steps that differ from tool to tool.
+//! The installation steps that are specific to each tool.
 
 use super::{Phase, Step, after, step};
 use crate::cluster::{Cluster, Release};
 use crate::i18n::Said;
 use crate::render::shell_word;
 
-/// The chart as a release has it, and as the page offers it.
+/// The file name of the chart, both in a release and in the web UI's download.
 const CHART: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
 /// Where `cargo xtask install` puts the Helm 4 plugin. In the default directory, it would break the plugins of Helm 3.
 const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
 
-/// kubectl alone, with files that the page offers: a reader of the page may have no `rmq`.
+/// Returns the steps for kubectl. They use files from the web UI, whose users may not have `rmq` installed.
 pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     let apply = |about, text: &str| step(Phase::Apply, about, &[], text);
     vec![
@@ -28,7 +28,7 @@ pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
     ]
 }
 
-/// Helm 3 takes a program as post-renderer.
+/// Returns the steps for Helm 3, whose post-renderer is an executable.
 pub(super) fn helm3(release: &Release) -> Vec<Step> {
     let about = Said(
         "Install the chart, or upgrade the release while all its brokers are ready. \
@@ -39,7 +39,7 @@ pub(super) fn helm3(release: &Release) -> Vec<Step> {
     vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 
-/// Helm 4 takes the name of an installed plugin as post-renderer.
+/// Returns the steps for Helm 4, whose post-renderer is an installed plugin.
 pub(super) fn helm4(release: &Release) -> Vec<Step> {
     let about = Said(
         "Install the chart, or upgrade the release while all its brokers are ready. \
@@ -54,7 +54,7 @@ pub(super) fn helm4(release: &Release) -> Vec<Step> {
     vec![step(Phase::Apply, about, &[], install), test(release)]
 }
 
-/// Argo CD runs no post-renderer: it is given the manifests.
+/// Returns the steps for Argo CD, which runs no post-renderer and so needs the rendered manifests.
 pub(super) fn argocd(release: &Release) -> Vec<Step> {
     let repository = Said(
         "Put values and manifests into the repository, again after every change of the values, and commit them while all brokers are ready",
@@ -79,7 +79,7 @@ fn application(release: &Release) -> String {
     )
 }
 
-/// Returns what installs a release of the chart, or brings it up to date.
+/// Returns the `helm upgrade --install` command.
 fn upgrade(release: &Release, post_renderer: &str) -> String {
     format!(
         "helm upgrade --install {name} ./{CHART} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
@@ -88,7 +88,7 @@ fn upgrade(release: &Release, post_renderer: &str) -> String {
     )
 }
 
-/// Returns the step that tries a release out.
+/// Returns the `helm test` step.
 fn test(release: &Release) -> Step {
     let text = format!("helm test {} -n {}", shell_word(&release.name), shell_word(&release.namespace));
     step(Phase::Try, after::MESSAGE, &[], text)

@@ -1,4 +1,4 @@
-//! The alerts: few, and each worth waking somebody. docs/metrics.md has a section for each, by its name.
+//! The Prometheus alerts. There are few, and each needs action. docs/metrics.md has a section for each.
 
 use super::{Series, container_of_controllers};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
@@ -7,23 +7,23 @@ use crate::render::objects::CLAIM;
 use crate::values::PersistenceType;
 use crate::values::schema::format;
 
-/// One alert, in the words of Prometheus.
+/// One alerting rule.
 pub(in crate::render) struct Alert {
     pub(in crate::render) name: &'static str,
-    /// `critical` where messages are not taken or not handed out now, or would not be after the next fault.
+    /// `critical` if producing or consuming fails now, or would fail after one more fault.
     pub(in crate::render) severity: &'static str,
     pub(in crate::render) query: String,
-    /// How long it must hold.
+    /// The rule's `for` duration.
     pub(in crate::render) lasts: String,
     pub(in crate::render) summary: String,
     pub(in crate::render) summary_zh: String,
-    /// The broker group that it is about, if it is about one.
+    /// The affected broker group, if the alert is specific to one.
     pub(in crate::render) group: Option<String>,
     /// The command to run first when the alert fires.
     pub(in crate::render) command: String,
 }
 
-/// Returns the alerts for a cluster as it is rendered.
+/// Returns the alerts for a cluster.
 pub(in crate::render) fn all(cluster: &Cluster) -> Vec<Alert> {
     let series = Series::of(cluster);
     let mut all = vec![not_scraped(cluster, &series)];
@@ -40,7 +40,7 @@ pub(in crate::render) fn all(cluster: &Cluster) -> Vec<Alert> {
     all
 }
 
-/// Without any series the other alerts would say that everything is gone, or nothing.
+/// Fires when there are no series at all. The other alerts would then either all fire or all stay silent.
 fn not_scraped(cluster: &Cluster, series: &Series) -> Alert {
     Alert {
         name: "RocketMQNotScraped",
@@ -69,7 +69,7 @@ fn no_master(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Alert {
     }
 }
 
-/// A Pod of a broker is ready while it is the master or has every message that was acknowledged.
+/// Returns the alerts for missing in-sync replicas. A broker Pod is ready while it is the master or in sync.
 fn copies(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Vec<Alert> {
     let (name, members) = (group.broker_name.as_str(), *cluster.brokers.replicas);
     let pods_of_group = format!("container=\"broker\", pod=~\"{}-[0-9]+\", ready=\"true\"", group.stateful_set);
@@ -100,8 +100,8 @@ fn copies(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Vec<Alert>
     }
 }
 
-/// Everything that is no `SEND_OK`. With the answers `flush_…` and `slave_…` the message is stored, but the promised copy or
-/// the disk is missing. What a client does wrong (a topic that is not there, a message that is too large) has other codes.
+/// Counts server-side responses other than `SEND_OK`. With `flush_…` and `slave_…`, the message is stored but not
+/// replicated or flushed as configured. Client errors (unknown topic, oversized message) have other codes.
 fn sends_refused(cluster: &Cluster, series: &Series) -> Alert {
     let answers = "rocketmq_rpc_latency_milliseconds_count";
     let refused = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
@@ -120,16 +120,16 @@ fn sends_refused(cluster: &Cluster, series: &Series) -> Alert {
     }
 }
 
-/// The ratio at which RocketMQ refuses messages unless `diskSpaceWarningLevelRatio` says otherwise, and its bounds
+/// The default, minimum and maximum of `diskSpaceWarningLevelRatio`, the disk usage at which a broker rejects messages
 /// (`store/.../DefaultMessageStore.java`).
 const REFUSING: (u32, u32, u32) = (90, 35, 90);
 
-/// How much earlier the alert comes, in percent of the disk.
+/// How many percentage points before that limit the alert fires.
 const AHEAD: u32 = 5;
 
-/// Returns how full the disk of each broker is, as RocketMQ reckons it.
+/// Returns the query for each broker's disk usage, computed as RocketMQ computes it.
 ///
-/// The kubelet tells it of claims; a folder of the node has no such series.
+/// The kubelet reports these series only for PVCs, not for `hostPath` or `emptyDir` volumes.
 pub(super) fn disk_usage(cluster: &Cluster) -> Option<String> {
     let kind = cluster.brokers.persistence.r#type;
     let claims = naming::claim(CLAIM, &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)));
@@ -161,7 +161,7 @@ fn disk(cluster: &Cluster) -> Option<Alert> {
     })
 }
 
-/// A group that begins with old messages is behind at first, too: it has five minutes to catch up.
+/// Alerts on consumer lag. A new group that starts with old messages also lags, so it gets five minutes to catch up.
 fn consumers_behind(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let waiting = series.one("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
@@ -204,7 +204,7 @@ fn consumers_gone(cluster: &Cluster, series: &Series) -> Option<Alert> {
     })
 }
 
-/// A proxy is ready while it can tell where brokers are.
+/// Alerts on unready proxies. A proxy is ready while it can return topic routes.
 fn proxies(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let replicas = *cluster.proxies.as_ref()?.replicas;
     let useful = series.answering("container=\"proxy\", ready=\"true\"");

@@ -1,4 +1,4 @@
-//! The dashboard for Grafana, one panel a line.
+//! The Grafana dashboard.
 
 use serde_json::{Value, json};
 
@@ -6,12 +6,12 @@ use super::{Series, alerts};
 use crate::cluster::Cluster;
 use crate::k8s::digest;
 
-/// How a panel shows its query.
+/// The visualization of a panel.
 #[derive(Clone, Copy)]
 enum Look {
-    /// The number of now.
+    /// The current value.
     Number,
-    /// A line for each series.
+    /// A graph with one line per series.
     Lines,
 }
 
@@ -21,11 +21,11 @@ struct Panel {
     look: Look,
     unit: &'static str,
     query: String,
-    /// What a line is called, in the words of Grafana.
+    /// Grafana's `legendFormat`.
     legend: &'static str,
 }
 
-/// The columns of Grafana.
+/// The number of columns in Grafana's grid.
 const WIDTH: usize = 24;
 
 /// Returns the dashboard as JSON.
@@ -47,7 +47,7 @@ pub(in crate::render) fn text(cluster: &Cluster) -> String {
     format!("{dashboard:#}\n")
 }
 
-/// Four numbers in a row, then two graphs in each.
+/// Lays out a panel: one row of four stat panels, then two graphs per row.
 fn panel(number: usize, panel: &Panel) -> Value {
     let (kind, width, height, x, y) = match panel.look {
         Look::Number => ("stat", WIDTH / 4, 4, number % 4 * (WIDTH / 4), 0),
@@ -81,7 +81,7 @@ fn line(title: &'static str, title_zh: &'static str, unit: &'static str, query: 
     Panel { title, title_zh, look: Look::Lines, unit, query, legend }
 }
 
-/// Returns how many messages come in, and go out, in a second.
+/// Returns the queries for messages produced and consumed per second.
 fn flows(series: &Series) -> [String; 2] {
     ["in", "out"].map(|way| series.rate(&format!("rocketmq_messages_{way}_total"), "is_system=\"false\""))
 }

@@ -1,18 +1,19 @@
-//! What Prometheus and Grafana ask about a cluster: queries as text, for the alerts and for the dashboard.
+//! PromQL queries for the alerts and the Grafana dashboard.
 //!
-//! **Invariant:** every series is one that a live scrape of RocketMQ 5.5.0 has (the scenario `alerts` proves it), and every
-//! query names the cluster, because one Prometheus watches many.
+//! **Invariant:** every series exists in a live scrape of RocketMQ 5.5.0, which the `alerts` scenario verifies. Every
+//! query selects one cluster, because one Prometheus monitors many.
 //!
-//! What a scrape showed of the built-in metrics, and what they do not say:
-//! - `node_id` is the name of the broker group, the same for all its members. Only `pod` tells them apart.
-//! - No series says who is the master. But only a master looks through its buffer of POP messages, ten times a second whether
-//!   there are clients or not, and counts that: [`Series::masters`].
-//! - No series says whether a copy is complete. The readiness of the Pod does, and the `PodMonitor` puts it on `up` as `ready`.
-//! - A consumer group without a connected consumer has no series at all, however much waits for it.
-//! - Replicas tell of consumers too, from positions that are up to ten seconds old: only the master's count.
-//! - `rocketmq_storage_size_bytes` is what everybody uses of the file system, and no series says how large that is.
+//! Observed properties and limits of the built-in metrics:
+//! - `node_id` is the name of the broker group. Only `pod` distinguishes its replicas.
+//! - No series identifies the master. However, only a master scans its POP buffer, ten times a second even without
+//!   clients, and a counter records this: see [`Series::masters`].
+//! - No series shows whether a replica is in sync. Pod readiness does, and the PodMonitor adds it to `up` as the label
+//!   `ready`.
+//! - A consumer group without connected consumers has no series at all, regardless of its lag.
+//! - Slaves also report consumer lag, from offsets that are up to ten seconds old, so only the master's series count.
+//! - `rocketmq_storage_size_bytes` is the usage of the whole file system, and no series gives its capacity.
 //! - A proxy has one series, `rocketmq_proxy_up`, which is always 1.
-//! - The series of controllers have no prefix (`role`, `request_total`), and `role` does not tell who leads.
+//! - Controller series have no prefix (`role`, `request_total`), and `role` does not identify the leader.
 
 pub(super) mod alerts;
 pub(super) mod dashboard;
@@ -21,11 +22,11 @@ use super::Component;
 use crate::cluster::{Cluster, Role, naming};
 use crate::values::schema::format;
 
-/// The series of one cluster.
+/// Builds queries for the series of one cluster.
 pub(super) struct Series {
-    /// `NAMESPACE/NAME` of the `PodMonitor`: the Prometheus Operator makes it the label `job`.
+    /// `NAMESPACE/NAME` of the PodMonitor, which the Prometheus Operator uses as the `job` label.
     job: String,
-    /// How far a rate looks back: over four scrapes, so that one may fail.
+    /// The range for `rate`: four scrape intervals, which tolerates a failed scrape.
     window: String,
 }
 
@@ -38,29 +39,29 @@ impl Series {
         }
     }
 
-    /// Returns the series of this name, narrowed down by further matchers.
+    /// Returns a selector for the cluster's series of this name, with additional label matchers.
     fn one(&self, name: &str, matchers: &str) -> String {
         let separator = if matchers.is_empty() { "" } else { ", " };
         format!("{name}{{job=\"{}\"{separator}{matchers}}}", self.job)
     }
 
-    /// Returns how fast a counter grows, in a second.
+    /// Returns a query for the per-second rate of a counter.
     fn rate(&self, name: &str, matchers: &str) -> String {
         format!("rate({}[{}])", self.one(name, matchers), self.window)
     }
 
-    /// Returns a series for each broker that is a master, or was one within the window: a scrape that fails ends none.
+    /// Returns a query with one series per broker that was master within the window, so a failed scrape drops none.
     fn masters(&self, matchers: &str) -> String {
         format!("{} > 0", self.rate("rocketmq_pop_buffer_scan_time_consume_milliseconds_count", matchers))
     }
 
-    /// Returns how many Pods answer, 0 if none does.
+    /// Returns a query for the number of Pods that are up, which is 0 if there are none.
     fn answering(&self, matchers: &str) -> String {
         format!("(count({} == 1) or vector(0))", self.one("up", matchers))
     }
 }
 
-/// Returns the container in which the controllers run.
+/// Returns the name of the container that runs a controller.
 fn container_of_controllers(cluster: &Cluster) -> &'static str {
     let role = if cluster.has_embedded_controllers() { Role::NameServer } else { Role::Controller };
     Component::Part(role).label()

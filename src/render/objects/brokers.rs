@@ -17,21 +17,21 @@ use crate::render::subtree::{sequence, subtree};
 use crate::render::{Component, broker_config};
 use crate::values::{Exposure, Mode, OnConfigChange, ServiceType};
 
-/// Recovery of a large store takes long; a stall of its disk must not end a leader.
+/// Lenient probes: recovering a large store is slow, and a disk stall must not kill a master.
 const TIMINGS: Timings = Timings {
     startup: Timing { period: 10, timeout: 5, failures: 360 },
     liveness: Timing { period: 30, timeout: 10, failures: 10 },
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
-/// The same with a coordinator beside the broker. Liveness only reads its verdict, so two failures are enough.
+/// The probes with a coordinator sidecar. Liveness only reads the coordinator's result, so two failures are enough.
 const COORDINATED_TIMINGS: Timings = Timings {
     startup: Timing { period: 2, timeout: 5, failures: 1800 },
     liveness: Timing { period: 5, timeout: 60, failures: 2 },
     readiness: Timing { period: 5, timeout: 5, failures: 3 },
 };
 
-/// A stop closes the store and all its files; without it the next start recovers for minutes.
+/// A clean shutdown closes the store and all its files. Otherwise, the next start runs crash recovery for minutes.
 const GRACE_PERIOD: u32 = 120;
 
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
@@ -82,14 +82,15 @@ fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> File 
     File { name: format!("{}.conf", member.pod), text: broker_config::text(cluster, group, member) }
 }
 
-/// At the address that a broker advertises, clients dial its port, and the other brokers of its group the VIP port too.
+/// Returns the ports to expose at the advertised address: the main port for clients, and the VIP port for the other
+/// brokers of the group.
 fn open_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec<OpenPort> {
     let same = |name, port| OpenPort { name, port, on_nodes: (kind == ServiceType::NodePort).then_some(port) };
     [same("broker", member.port)].into_iter().chain(group.topic_port(member).map(|port| same("vip", port))).collect()
 }
 
-/// Where members have ports of their own, the Service lists none of them, even for a group of one: a second member must not
-/// take a port away. A broker without copies never gets a second member.
+/// If each replica has its own main port, the Service lists none, even for a single replica: scaling up must not remove
+/// a port. A standalone broker never gets a second replica.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let copies = copy_port(group);
     let is_alone = !cluster.external.exposure.numbers_members() || copies.is_none();
@@ -97,7 +98,7 @@ fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     broker.map(|member| ("broker".to_owned(), member.port)).into_iter().chain(copies).collect()
 }
 
-/// The port over which members copy messages, with its name.
+/// Returns the name and number of the replication or Raft port.
 fn copy_port(group: &BrokerGroup) -> Option<Port> {
     let (listener, port) = group.copy_port()?;
     Some((if listener == Listener::Raft { "raft" } else { "replication" }.to_owned(), port))
@@ -111,7 +112,7 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         OnConfigChange::Manual => Pairs::new(),
     };
     if cluster.has_coordinator() {
-        // `kubectl logs` and `exec` mean the broker.
+        // `kubectl logs` and `kubectl exec` default to the broker container.
         annotations.insert("kubectl.kubernetes.io/default-container".to_owned(), "broker".to_owned());
     }
     let (grace_period, anti_affinity) = (GRACE_PERIOD, *cluster.brokers.anti_affinity);
@@ -159,7 +160,7 @@ fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
     if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra) } else { env }
 }
 
-/// All Pods of a StatefulSet declare the same ports, so each declares those of all members.
+/// All Pods of a StatefulSet declare the same ports, so each declares the ports of all replicas.
 fn container_ports(group: &BrokerGroup) -> Vec<Port> {
     let copies = copy_port(group);
     match group.members.first() {
@@ -176,10 +177,10 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
     }
 }
 
-/// All Pods of a StatefulSet have the same probes: where the main ports differ, the Raft port stands for them.
+/// All Pods of a StatefulSet have the same probes. If their main ports differ, the probes use the Raft port instead.
 ///
-/// A broker opens it right before its main port, both after the recovery of the store. The port over which replicas copy is
-/// not for that: RocketMQ takes every connection to it for a replica, and logs an error when it says nothing.
+/// A broker opens that port just before its main port, after store recovery. The replication port is unsuitable:
+/// RocketMQ treats every connection to it as a slave, and logs an error if it sends no data.
 fn questions(cluster: &Cluster, group: &BrokerGroup) -> Questions {
     let port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
     if !cluster.has_broker_agent() {

@@ -1,4 +1,4 @@
-//! The web console.
+//! The objects of RocketMQ Dashboard.
 
 use minijinja::context;
 
@@ -15,12 +15,12 @@ use crate::yaml;
 
 const COMPONENT: Component = Component::Part(Role::Console);
 
-/// Where the console looks for its users; the default of every dashboard version.
+/// The directory of the console's users file. It is the default in every dashboard version.
 const DATA_PATH: &str = "/tmp/rocketmq-console/data";
 const USERS_FILE: &str = "users.properties";
 
-/// An Ingress goes past the Service to the Pods, so whoever serves it must keep a client at its Pod. These are the words for
-/// ingress-nginx on the Ingress and for Traefik on the Service; others do not know them.
+/// Sticky-session annotations: for ingress-nginx on the Ingress, and for Traefik on the Service. Ingress controllers
+/// route directly to Pods, bypassing the Service's session affinity. Other controllers ignore these annotations.
 const STICKY_INGRESS: (&str, &str) = ("nginx.ingress.kubernetes.io/affinity", "cookie");
 const STICKY_SERVICE: (&str, &str) = ("traefik.ingress.kubernetes.io/service.sticky.cookie", "true");
 
@@ -83,10 +83,10 @@ fn users_volume(secret: &str) -> yaml::Value {
     mapping([("name", "users".into()), ("secret", secret)])
 }
 
-/// The console is a Spring Boot program: the environment reaches every setting, whatever the image starts it with.
+/// The console is a Spring Boot application, so environment variables work with any image entrypoint.
 ///
-/// Its endpoints for monitoring stay closed: console 2.1.0 gives its memory, with the password of the administrator in it, to
-/// whoever knows a password that is the same everywhere.
+/// The Actuator endpoints stay disabled: console 2.1.0 serves a heap dump, which contains the administrator's password,
+/// to anyone who knows a default password.
 fn container(cluster: &Cluster, console: &Console) -> ContainerFacts {
     let (servers, port) = (&cluster.name_servers.address_list, u32::from(console.port));
     let mut env = Env::default()
@@ -100,7 +100,7 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerFacts {
         .set("ROCKETMQ_CONFIG_DATAPATH", DATA_PATH)
         .set("ROCKETMQ_CONFIG_LOGINREQUIRED", &(console.login != Login::Nobody).to_string());
     if console.ingress.is_some() {
-        // The console refuses a login that seems to come from another site, and the browser knows it by the name of the Ingress.
+        // The console rejects logins that appear to be cross-site, and the browser uses the host of the Ingress.
         env = env.set("SERVER_FORWARDHEADERSSTRATEGY", "framework");
     }
     if cluster.speaks_tls() {

@@ -1,4 +1,4 @@
-//! The controllers: Pods of their own, and what name servers with controllers inside take from here.
+//! The controller objects, and the parts that name servers with embedded controllers reuse.
 
 use minijinja::{Value, context};
 
@@ -18,7 +18,7 @@ use crate::rocketmq::{ports, properties};
 
 const COMPONENT: Component = Component::Part(Role::Controller);
 
-/// Where the volume is mounted.
+/// The mount path of the store volume.
 const STORE_PATH: &str = "/home/rocketmq/store";
 
 pub(super) const TIMINGS: Timings = Timings {
@@ -27,22 +27,22 @@ pub(super) const TIMINGS: Timings = Timings {
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
-/// The liveness probe. It fails when a controller has miscounted the epochs of masters, which Java logs into this file.
+/// The liveness probe. It fails if a controller has miscounted master epochs, which the JVM logs to this file.
 ///
-/// Controllers share a Raft log, and each counts the elections in it. One that is told to apply an entry which it does not have
-/// yet replays the whole log, and counts every election twice (dledger 0.3.2, in RocketMQ 5.5.0). That is common after the
-/// controllers restart. When another controller leads later, brokers take its epochs for outdated: no broker becomes master,
-/// and nobody can send. A restart makes the controller count right.
+/// Each controller counts the elections in the shared Raft log. If told to apply an entry that it does not have yet, it
+/// replays the whole log and counts every election twice (dledger 0.3.2, in RocketMQ 5.5.0). This is common after the
+/// controllers restart. When another controller later becomes leader, brokers reject its epochs as outdated: no broker
+/// becomes master, and all sends fail. A restart corrects the count.
 ///
-/// Other errors of the same logger do not fail the probe: after 1,000 entries, each start logs an error about a snapshot that
-/// RocketMQ never fills, and then reads the log itself.
+/// Other errors from the same logger do not fail the probe. After 1,000 entries, each start logs an error about a
+/// snapshot that RocketMQ never populates, and then reads the log instead.
 const COUNTS: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
 
 pub(super) fn port() -> Port {
     ("controller".to_owned(), ports::CONTROLLER.into())
 }
 
-/// Returns what the probes ask where a controller runs.
+/// Returns the probe handlers for a container that runs a controller.
 pub(super) fn questions(port: u32) -> Questions {
     Questions {
         alive: Question::Command(COUNTS.iter().map(|word| (*word).to_owned()).collect()),
@@ -66,11 +66,11 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     sink.put(disruption_budget::of(cluster, COMPONENT, name.clone()))
 }
 
-/// Returns the config file of each controller, with `more` settings before its own.
+/// Returns the config file of each controller, starting with the `extra` settings.
 ///
-/// A broker that vanishes without a word is noticed when the next scan finds its heartbeats too old: each second, not each
-/// fifth. A controller that has just begun to lead knows no heartbeats. It waits until every broker has found it before it
-/// looks for masters that are gone: else it replaces one that is well, which goes on, and loses what it takes (5.5.0).
+/// A silent broker failure is detected by the next heartbeat scan, which runs every second instead of every five. A new
+/// leader has no heartbeats yet, so it waits for all brokers to reconnect before it looks for inactive masters.
+/// Otherwise it would replace a healthy master, which keeps accepting messages that are then lost (5.5.0).
 pub(super) fn files(cluster: &Cluster, controllers: &Controllers, more: &[(&str, &str)]) -> Vec<File> {
     let metrics: Vec<_> = OwnMetrics::of_controllers(cluster).settings().collect();
     let file = |ordinal| {
@@ -90,12 +90,12 @@ pub(super) fn files(cluster: &Cluster, controllers: &Controllers, more: &[(&str,
     (0..*controllers.replicas).map(file).collect()
 }
 
-/// Returns what a template writes of the store of a controller.
+/// Returns the template context for a controller's store.
 pub(super) fn store(cluster: &Cluster, controllers: &Controllers) -> Value {
     storage::store(cluster, STORE_PATH, &controllers.size)
 }
 
-/// Returns the local volumes of the controllers, when stores are kept in such: controller i is on node i.
+/// Returns the controllers' local PVs, if the persistence type is `local`. Controller i is on node i.
 pub(super) fn volumes(cluster: &Cluster, component: Component, controllers: &Controllers) -> Vec<Object> {
     let volume = |ordinal: u32| {
         let pod = naming::pod(&controllers.stateful_set, ordinal);

@@ -1,7 +1,7 @@
-//! Accounts in Pods. RocketMQ reads credentials from its config files, but those are in a ConfigMap, not in a Secret.
+//! Provides ACL credentials to Pods. RocketMQ reads them from its config files, which are in a ConfigMap.
 //!
-//! An init container joins both in a volume in memory. Nothing secret stands in a manifest, in an argument or in the
-//! environment.
+//! An init container merges the ConfigMap and the Secrets into an in-memory volume. No secret appears in a manifest, an
+//! argument or an environment variable.
 
 use std::fmt::Write;
 
@@ -19,21 +19,21 @@ const VOLUME: &str = "credentials";
 const SECRETS: &str = "secrets";
 const SCRIPT: &str = include_str!("../../../templates/credentials.sh");
 
-/// What joins the config of a broker with a Secret of the user.
+/// The script that merges a broker's config with the user's `configSecret`.
 const CONFIG_SCRIPT: &str = include_str!("../../../templates/config-secret.sh");
 const CONFIG_KEY: &str = "broker.conf";
 
-/// The file with the accounts that brokers make; the script puts the passwords in.
+/// The ACL file from which brokers create users. The init container inserts the passwords.
 const USERS_FILE: &str = "users.yml";
 
-/// What a Pod gets.
+/// The init container and volumes that provide credentials to a Pod.
 #[derive(Default)]
 pub(super) struct Credentials {
     pub(super) first: Option<yaml::Value>,
     pub(super) volumes: Vec<yaml::Value>,
 }
 
-/// Returns true when a part reads a config file that is joined with a Secret.
+/// Returns true if a role's config file is merged with a Secret.
 fn joins_config(cluster: &Cluster, role: Role) -> bool {
     match role {
         Role::Broker => cluster.acl.is_some() || !cluster.brokers.config_secret.is_empty(),
@@ -41,12 +41,12 @@ fn joins_config(cluster: &Cluster, role: Role) -> bool {
     }
 }
 
-/// Returns the folder of the config files that a part reads.
+/// Returns the directory from which a role reads its config files.
 pub(super) fn config_dir(cluster: &Cluster, role: Role) -> &'static str {
     if joins_config(cluster, role) { DIR } else { CONFIG_DIR }
 }
 
-/// Returns where the main container of a part finds the joined files.
+/// Returns the main container's mount for the merged files.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     if joins_config(cluster, role) {
         return Some(pod::folder(VOLUME, DIR));
@@ -59,7 +59,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     }
 }
 
-/// Returns what the Pod of a part gets.
+/// Returns the init container and volumes for the Pods of a role.
 pub(super) fn of(cluster: &Cluster, role: Role) -> Credentials {
     if mount(cluster, role).is_none() {
         return Credentials::default();
@@ -81,7 +81,7 @@ pub(super) fn of(cluster: &Cluster, role: Role) -> Credentials {
     }
 }
 
-/// Returns the Secrets of all accounts that a part needs: a broker makes those of the users.
+/// Returns the Secret projections that a role needs. Only brokers need those of the users, because they create them.
 fn accounts(acl: &Acl, role: Role) -> Vec<yaml::Value> {
     let users = if role == Role::Broker { acl.users.as_slice() } else { &[] };
     let admin = secret(&acl.admin_secret, "admin/", &["username", "password"]);
@@ -89,12 +89,12 @@ fn accounts(acl: &Acl, role: Role) -> Vec<yaml::Value> {
     [admin].into_iter().chain(of_users).collect()
 }
 
-/// `mqadmin` reads its account in the folder of RocketMQ, where the image has one that everybody knows.
+/// Mounts credentials for `mqadmin` over `conf/tools.yml`, which holds well-known defaults in the image.
 fn tools(cluster: &Cluster) -> yaml::Value {
     pod::file(VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
 }
 
-/// Returns where scripts of the toolbox find the account with which they sign.
+/// Returns the mount for the credentials with which toolbox scripts sign requests.
 pub(super) fn account(cluster: &Cluster) -> Option<yaml::Value> {
     cluster.acl.as_ref().map(|_| pod::file(VOLUME, format!("{DIR}/account"), "account"))
 }
@@ -104,8 +104,8 @@ fn secret(name: &str, folder: &str, keys: &[&str]) -> yaml::Value {
     mapping([("secret", mapping([("name", name.into()), ("items", sequence(keys.iter().map(item)))]))])
 }
 
-/// Returns the file from which brokers make accounts, in the form of RocketMQ 4: a broker of 5 makes those that it lacks at each
-/// start, also on a new volume. A secret key is the file of its Secret here.
+/// Returns the ACL 1.0 file with the declared users. A 5.x broker creates missing users from it at each start, also on
+/// a new volume. Each `secretKey` here is only the path of the mounted password file.
 pub(super) fn users(acl: &Acl) -> File {
     let mut text = String::from("accounts:\n");
     for user in &acl.users {
@@ -117,7 +117,7 @@ pub(super) fn users(acl: &Acl) -> File {
     File { name: USERS_FILE.to_owned(), text }
 }
 
-/// What no rule names is forbidden, unless one is for all.
+/// Writes the permissions for topics or consumer groups. The default is `DENY`, unless there is a rule for `*`.
 fn permissions(text: &mut String, [default, list]: [&str; 2], rules: &[AccessRule], name: fn(&AccessRule) -> &String) {
     let allowed = |rule: &AccessRule| match rule.allow {
         Permission::Publish => "PUB",
@@ -135,7 +135,7 @@ fn permissions(text: &mut String, [default, list]: [&str; 2], rules: &[AccessRul
     }
 }
 
-/// Returns the option of Java that names this file: RocketMQ looks for it below its own folder.
+/// Returns the JVM option with the path of the ACL file, which RocketMQ resolves relative to `ROCKETMQ_HOME`.
 pub(super) fn users_option(cluster: &Cluster) -> Option<String> {
     let up = "../".repeat(cluster.image.home.split('/').filter(|part| !part.is_empty()).count());
     cluster.acl.as_ref().map(|_| format!("-Drocketmq.acl.plain.file={up}{}/{USERS_FILE}", DIR.trim_start_matches('/')))

@@ -1,17 +1,17 @@
-//! The command line of Java processes that `rmq` starts itself: Java is the first process and gets SIGTERM.
+//! The command line of the JVMs that `rmq` starts directly, so that the JVM is PID 1 and receives SIGTERM.
 
 use super::pod::{ContainerFacts, Env};
 use super::{agent, logback, tls};
 pub(super) use crate::cluster::naming::CONFIG_DIR;
 use crate::cluster::{Cluster, Jvm, Process};
 
-/// The config file of a Pod whose config is its own; the kubelet puts the name in.
+/// The name of a per-Pod config file. The kubelet expands the variable.
 pub(super) const OWN_FILE: &str = "$(POD_NAME).conf";
 
-/// The home of the process: it writes its logs and little else below it.
+/// The JVM's `user.home`, under which RocketMQ writes its logs and little else.
 const USER_HOME: &str = "/home/rocketmq";
 
-/// Returns the arguments after `java`, up to and including the main class; `option` goes before those of the user.
+/// Returns the arguments after `java`, up to and including the main class. `option` precedes the user's options.
 pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<String>, main_class: &str) -> Vec<String> {
     let jvm = process.memory.jvm.as_ref();
     let options = jvm.map_or(&[][..], |jvm| &jvm.options);
@@ -23,7 +23,7 @@ pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<Str
     let has_collector = options.iter().any(|option| option.starts_with("-XX:+Use") && option.ends_with("GC"));
     arguments.extend((!has_collector).then(|| "-XX:+UseG1GC".to_owned()));
     arguments.extend(["-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData"].map(str::to_owned));
-    // A Pod that starts again has another address. Java asks for it after 30 s by default, too late for controllers.
+    // A recreated Pod has a new IP address. The JVM's default DNS cache TTL of 30 s is too long for controllers.
     arguments.push("-Dsun.net.inetaddr.ttl=5".to_owned());
     arguments.push(format!("-Duser.home={USER_HOME}"));
     arguments.push(format!("-Duser.timezone={}", cluster.timezone));
@@ -43,9 +43,9 @@ pub(super) fn server(cluster: &Cluster, mut args: Vec<String>, config: String, e
     ContainerFacts { command: vec!["java".to_owned()], args, env, ..ContainerFacts::default() }
 }
 
-/// Sets the options for Java programs that a script or a user starts.
+/// Sets `JAVA_TOOL_OPTIONS` for JVMs that a script or a user starts.
 ///
-/// A user whom the image does not know has no home, and `mqadmin` cannot log.
+/// A UID that the image does not know has no home directory, so `mqadmin` could not write its log.
 pub(super) fn for_tools(cluster: &Cluster, env: Env) -> Env {
     let home = (!cluster.has_fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
     let options: Vec<String> = home.into_iter().chain(tls::client_option(cluster).map(str::to_owned)).collect();

@@ -1,5 +1,6 @@
-//! What a cluster needs to join another one: a container that refuses a broker name which is in use, and a script in the
-//! toolbox that closes broker groups and tells when they are drained. A cluster with several groups has the script too.
+//! Support for joining another cluster: an init container that rejects a broker name already in use, and a toolbox
+//! script that makes broker groups read-only and reports when they are drained. A cluster with several groups also gets
+//! the script.
 
 use super::java::CONFIG_DIR;
 use super::metadata::Metadata;
@@ -12,13 +13,13 @@ use crate::render::Component;
 use crate::render::subtree::mapping;
 use crate::yaml;
 
-/// The script, in the folder where `mqadmin` is run.
+/// The name of the script, which is mounted next to `mqadmin`.
 const FILE: &str = "broker-groups";
-/// Its name where another cluster is joined.
+/// An additional name for the script when another cluster is joined.
 const OF_OLD_CLUSTER: &str = "old-cluster";
 const VOLUME: &str = "rmq-scripts";
 
-/// Returns the init container that succeeds when the broker's name is free in the other cluster.
+/// Returns the init container that checks that the broker name is unused in the other cluster.
 pub(super) fn ask(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     if !matches!(component, Component::Broker(_)) || !is_joined(cluster) {
         return None;
@@ -40,7 +41,7 @@ fn is_joined(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
 }
 
-/// Tells a script the name servers of the other cluster.
+/// Sets `JOINED` to the name servers of the other cluster.
 pub(super) fn env(cluster: &Cluster, env: Env) -> Env {
     let joined: Vec<&str> = cluster.name_servers.joined.iter().map(|address| address.as_str()).collect();
     if joined.is_empty() { env } else { env.set("JOINED", &joined.join(" ")) }
@@ -57,13 +58,13 @@ pub(super) fn scripts(cluster: &Cluster, component: Component) -> Option<Result<
     has_script(cluster, Role::Toolbox).then(|| network::config(Metadata::new(cluster, component, name), vec![file]))
 }
 
-/// Returns the volume with that ConfigMap.
+/// Returns the volume for the script's ConfigMap.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let source = mapping([("name", naming::toolbox(&cluster.release.name).into())]);
     has_script(cluster, role).then(|| mapping([("name", VOLUME.into()), ("configMap", source)]))
 }
 
-/// Returns where the toolbox has it, and the account with which it asks brokers.
+/// Returns the toolbox's mounts for the script and for its credentials.
 pub(super) fn mounts(cluster: &Cluster, role: Role) -> Vec<yaml::Value> {
     if !has_script(cluster, role) {
         return Vec::new();

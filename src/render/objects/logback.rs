@@ -1,4 +1,4 @@
-//! Logging of name servers and brokers: one bounded set of files, and standard output.
+//! The Logback configuration of the servers: size-limited files, and standard output.
 //!
 //! RocketMQ 4.9 reads `ROCKETMQ_HOME/conf/logback_*.xml`, 5.x the file that a system property names.
 
@@ -13,11 +13,11 @@ use crate::render::Sink;
 use crate::render::subtree::{sequence, subtree};
 use crate::yaml;
 
-/// Files that are kept beside the one that is written.
+/// The number of rotated log files to keep.
 const OLD_FILES: u64 = 7;
 
-/// Loggers of 5.x that write dozens of lines a second while nothing happens (measured on 5.1.4), and the one that writes
-/// four for each connection, also for that of a probe.
+/// 5.x loggers that write dozens of lines a second while idle (measured on 5.1.4), and the logger that writes four
+/// lines per connection, including probes.
 const CHATTY_LOGGERS: [&str; 5] =
     ["RocketmqColdCtr", "RocketmqPop", "RocketmqRemoting", "RocketmqTraffic", "RocketmqWaterMark"];
 
@@ -26,10 +26,10 @@ fn file_name(cluster: &Cluster, role: Role) -> String {
     if cluster.version.is_v5() { format!("rmq.{name}.logback.xml") } else { format!("logback_{name}.xml") }
 }
 
-/// Returns the configuration: all files together take half of the volume, above which the kubelet evicts the Pod.
+/// Returns the config file. Logs use at most half of the volume's size limit, at which the kubelet evicts the Pod.
 pub(super) fn file(cluster: &Cluster, role: Role, sink: &mut Sink) -> Result<File, Diagnostics> {
     let mut quiet = if cluster.version.is_v5() { CHATTY_LOGGERS.to_vec() } else { Vec::new() };
-    // A proxy writes the length of each of its queues every three seconds.
+    // A proxy logs the length of each of its queues every three seconds.
     quiet.extend((role == Role::Proxy).then_some("RocketmqProxyWatermark"));
     let context = context! {
         name => role.label(),
@@ -52,7 +52,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Value {
     subtree(sequence([pod::file("config", format!("{}/conf/{name}", cluster.image.home), &name)]))
 }
 
-/// Returns the system property that makes the process, and the client inside it, log through the file.
+/// Returns the system property that makes both the server and its embedded client use this configuration.
 pub(super) fn system_property(cluster: &Cluster, role: Role) -> String {
     if cluster.version.is_v5() {
         format!("-Drmq.logback.configurationFile={CONFIG_DIR}/{}", file_name(cluster, role))

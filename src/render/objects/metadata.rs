@@ -9,19 +9,19 @@ use crate::values::Mode;
 pub(super) use crate::values::Pairs;
 use crate::yaml;
 
-/// The wave of the first broker group: brokers find name servers and controllers that already run.
+/// The Argo CD sync wave of the first broker group, which starts after name servers and controllers.
 const WAVE_BROKERS: u32 = 2;
 
-/// Helm refuses to take over an object on which this is not `Helm`, so what a document says counts.
+/// Helm adopts an object only if this label is `Helm`, so the value in the input document takes precedence.
 const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 
-/// Without its brokers, the messages of a group are out of reach: so Argo CD asks before it deletes them.
+/// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
 const ASKED: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
 
-/// `helm uninstall` leaves claims, and would delete the volumes behind them.
+/// Protects local PVs: `helm uninstall` keeps the PVCs, but would delete the PVs that they are bound to.
 const HELM_POLICY: &str = "helm.sh/resource-policy";
 
-/// What a template writes under `metadata`.
+/// The `metadata` of an object.
 pub(super) struct Metadata {
     pub(super) component: Component,
     pub(super) name: String,
@@ -39,31 +39,31 @@ impl Metadata {
         Self::with(cluster, component, name, in_wave(wave(cluster, component)))
     }
 
-    /// Returns the same for an object that no Pod of the cluster needs, whatever its component.
+    /// Like [`Self::new`], but in the last sync wave: for an object that no Pod of the cluster depends on.
     pub(super) fn for_clients(cluster: &Cluster, component: Component, name: String) -> Self {
         Self::with(cluster, component, name, in_wave(last_wave(cluster)))
     }
 
-    /// Adds labels by which others find the object.
+    /// Adds labels by which other tools select the object.
     pub(super) fn labelled(mut self, labels: &Pairs) -> Self {
         self.labels.extend(labels.clone());
         self
     }
 
-    /// Returns the metadata of a workload; Argo CD asks before it deletes that of a broker group.
+    /// Returns the metadata of a workload. Argo CD needs confirmation to prune that of a broker group.
     pub(super) fn of_workload(cluster: &Cluster, component: Component, name: String) -> Self {
         let asked = matches!(component, Component::Broker(_)).then(|| (ASKED.0.to_owned(), ASKED.1.to_owned()));
         Self::with(cluster, component, name, in_wave(wave(cluster, component)).into_iter().chain(asked))
     }
 
-    /// Returns the metadata of a volume, which belongs to no namespace and stays as long as its claim.
+    /// Returns the metadata of a PV, which is cluster-scoped and must be kept as long as its PVC.
     pub(super) fn of_volume(cluster: &Cluster, component: Component, name: String) -> Self {
         let keep = (manager(cluster) == "Helm").then(|| (HELM_POLICY.to_owned(), "keep".to_owned()));
         let own = in_wave(wave(cluster, component)).into_iter().chain(keep);
         Self { namespace: None, ..Self::with(cluster, component, name, own) }
     }
 
-    /// Returns the metadata of an object in the cluster's namespace, with annotations under those of the user.
+    /// Returns the metadata of a namespaced object. The user's annotations override `defaults`.
     fn with(cluster: &Cluster, component: Component, name: String, own: impl IntoIterator<Item = Pair>) -> Self {
         let (mut labels, mut annotations) = (cluster.labels.clone(), Pairs::new());
         annotations.extend(own);
@@ -77,11 +77,11 @@ impl Metadata {
     }
 }
 
-/// Returns the wave in which Argo CD applies the objects of a component. It goes on when all of them are healthy.
+/// Returns the Argo CD sync wave of a component. The next wave starts when all its objects are healthy.
 ///
-/// Each broker group has its own, with its config and its Services: a config that keeps one group from starting then reaches no
-/// other. A load balancer has to come with its broker: some get an address only when there is a Pod behind them, and a broker
-/// that goes by a name waits for that address.
+/// Each broker group has its own wave, including its config and Services, so a config that prevents startup reaches
+/// only one group. A load balancer must be in its broker's wave: some get an address only once they have a backend Pod,
+/// and a broker that advertises a name waits for that address.
 fn wave(cluster: &Cluster, component: Component) -> u32 {
     match component {
         Component::Shared | Component::Part(Role::NameServer) => 0,
@@ -101,7 +101,7 @@ fn in_wave(wave: u32) -> Option<(String, String)> {
     (wave > 0).then(|| ("argocd.argoproj.io/sync-wave".to_owned(), wave.to_string()))
 }
 
-/// The labels that a selector uses: they can never change, so no version is among them.
+/// Returns the selector labels of a component. Selectors are immutable, so they do not include the version.
 pub(super) fn selector(cluster: &Cluster, component: Component) -> Pairs {
     let mut selector = Pairs::new();
     selector.extend([
@@ -115,10 +115,10 @@ pub(super) fn selector(cluster: &Cluster, component: Component) -> Pairs {
     selector
 }
 
-/// The labels by which a workload knows its Pods.
+/// Returns the labels in a workload's Pod selector.
 ///
-/// The API server refuses to change them. So it refuses another mode, which would take the claims of this one and could
-/// not read them. Services do without the mode: they must go on leading to Pods that run.
+/// The selector is immutable and includes the mode. The API server therefore rejects a change to another mode, which
+/// could not read the existing PVCs. Services omit the mode, so that they keep selecting the running Pods.
 pub(super) fn pod_labels(cluster: &Cluster, component: Component) -> Pairs {
     let mut labels = selector(cluster, component);
     if matches!(component, Component::Broker(_)) && *cluster.mode != Mode::Dledger {
@@ -141,12 +141,12 @@ fn own_labels(cluster: &Cluster, component: Component) -> Pairs {
     labels
 }
 
-/// Returns labels or annotations as a subtree.
+/// Converts labels or annotations to a template value.
 pub(super) fn pairs<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> Value {
     subtree(pairs_node(pairs))
 }
 
-/// Returns labels or annotations as a tree.
+/// Converts labels or annotations to a YAML mapping.
 pub(super) fn pairs_node<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> yaml::Value {
     mapping(pairs.into_iter().map(|(name, value)| (name, value.into().into())))
 }

@@ -1,4 +1,4 @@
-//! The Service that Prometheus scrapes, and the exporter where brokers have no metrics of their own.
+//! The Service that Prometheus scrapes, and the exporter for versions without built-in metrics.
 
 use minijinja::context;
 
@@ -34,7 +34,7 @@ fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
     workload("exporter-deployment.yaml.j2", cluster, name, facts, container(cluster, exporter), context! {})
 }
 
-/// The exporter is a Spring Boot program: the environment reaches every setting, whatever the image starts it with.
+/// The exporter is a Spring Boot application, so environment variables work with any image entrypoint.
 fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerFacts {
     let port = u32::from(exporter.port);
     let env = Env::default()

@@ -1,4 +1,4 @@
-//! Which objects a cluster consists of, in which order, and what their templates are given.
+//! The objects of a cluster, their order, and the context of each template.
 
 mod agent;
 mod brokers;
@@ -49,7 +49,7 @@ pub(in crate::render) struct Object {
     pub(super) context: Value,
 }
 
-/// Hands over every object of the cluster but the smoke test.
+/// Renders every object of the cluster except the smoke test.
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let account = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
     sink.put(object("service-account.yaml.j2", account, context! {}))?;
@@ -68,7 +68,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     policies::each(cluster, sink)
 }
 
-/// Returns a workload. Its template gets the Pod and its main container, beside what is its own.
+/// Returns a workload. Its template receives the Pod and the main container in addition to `extra`.
 fn workload(
     template: &'static str,
     cluster: &Cluster,
@@ -88,7 +88,7 @@ fn workload(
     object(template, meta, context)
 }
 
-/// Returns an object whose template is given the metadata beside what is its own.
+/// Returns an object. Its template receives the metadata in addition to `extra`.
 fn object(template: &'static str, meta: Metadata, own: Value) -> Object {
     let Metadata { component, name, namespace, labels, annotations } = meta;
     let meta = context! {

@@ -1,4 +1,4 @@
-//! What the Prometheus Operator and Grafana pick up: where metrics are, the alerts, and the dashboard.
+//! The PodMonitor, the PrometheusRule and the ConfigMap with the Grafana dashboard.
 
 use minijinja::{Value, context};
 
@@ -13,10 +13,10 @@ use crate::render::monitoring::dashboard;
 
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
-/// By this label the sidecar of Grafana finds dashboards unless it is told otherwise.
+/// The default label by which Grafana's sidecar discovers dashboards.
 const DASHBOARD_LABEL: (&str, &str) = ("grafana_dashboard", "1");
 
-/// The page that says for each alert what it means and what mends it.
+/// The page that explains each alert and how to resolve it.
 const RUNBOOK: &str = "docs/metrics.md";
 
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
@@ -24,7 +24,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     if monitoring.pod_monitor.enabled {
         sink.put(pod_monitor(cluster))?;
     }
-    // Under the names that they know, older versions have no metrics: a check says that they are left out.
+    // Older versions name their metrics differently. A check reports that alerts and the dashboard are omitted.
     if !cluster.version.names_units_in_metrics() {
         return Ok(());
     }
@@ -56,7 +56,7 @@ fn rules(cluster: &Cluster) -> Object {
     object("prometheus-rule.yaml.j2", meta(cluster, &cluster.monitoring.alerts.labels), own)
 }
 
-/// The labels tell alerts apart: many clusters and groups have one of the same name.
+/// Returns the context of one alerting rule. Its labels distinguish the clusters and groups that share an alert name.
 fn rule(release: &Release, alert: Alert) -> Value {
     let Alert { name, severity, query, lasts, summary, summary_zh, group, command } = alert;
     let own = [("severity", severity), ("namespace", &release.namespace), ("rocketmq", &release.name)];

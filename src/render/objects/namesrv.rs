@@ -56,21 +56,21 @@ fn ports(cluster: &Cluster) -> Vec<Port> {
     [own].into_iter().chain(embedded(cluster).map(|_| controllers::port())).collect()
 }
 
-/// The controllers inside the name servers, if they are there.
+/// Returns the controllers if they are embedded in the name servers.
 fn embedded(cluster: &Cluster) -> Option<&Controllers> {
     cluster.controllers.as_ref().filter(|controllers| controllers.process.is_none())
 }
 
-/// Returns the suffix of the ConfigMap. A running name server cannot get a controller, because it has no claim.
+/// Returns the ConfigMap's suffix. A controller cannot be added to a running name server, which has no PVC.
 fn kind(cluster: &Cluster) -> &'static str {
     if cluster.has_embedded_controllers() { Role::Controller.label() } else { "" }
 }
 
-/// A name server that has just started knows no broker, then some: clients would be told of groups without their master, and
-/// could not send. For so many seconds they keep what they know. Brokers register every ten.
+/// Delays route responses after startup. A new name server knows only some brokers, and routes without a master make
+/// sends fail. Meanwhile, clients keep their cached routes. Brokers register every ten seconds.
 const COMPLETE: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
 
-/// Name servers are all alike, but for the controllers in them.
+/// Returns the config files. Name servers share one file, unless they embed controllers.
 fn files(cluster: &Cluster, sink: &mut Sink) -> Result<Vec<File>, Diagnostics> {
     let listen_port = cluster.name_servers.port.to_string();
     let mut settings = vec![("listenPort", listen_port.as_str())];

@@ -1,4 +1,4 @@
-//! Services and disruption budgets of StatefulSets.
+//! Services and ConfigMaps that several components need.
 
 use std::net::Ipv4Addr;
 
@@ -24,14 +24,14 @@ pub(super) struct File {
     pub(super) text: String,
 }
 
-/// Gives the Pods of a StatefulSet their DNS names.
+/// Returns the headless Service that gives the Pods of a StatefulSet their DNS names.
 pub(super) fn headless(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
     let ports: Vec<Value> = ports.into_iter().map(|(name, port)| context! { name, port }).collect();
     let own = context! { selector => pairs(selector(cluster, component)), ports };
     object("headless-service.yaml.j2", Metadata::new(cluster, component, name), own)
 }
 
-/// A port of a Pod with the one under which every node serves it, if they do.
+/// A port of a Service, and its node port if it has one.
 #[derive(Clone, Debug)]
 pub(super) struct OpenPort {
     pub(super) name: &'static str,
@@ -39,7 +39,7 @@ pub(super) struct OpenPort {
     pub(super) on_nodes: Option<u32>,
 }
 
-/// Opens ports of one Pod to clients outside, under the Pod's name.
+/// Returns a Service that exposes one Pod to external clients. It has the same name as the Pod.
 pub(super) fn of_pod(
     cluster: &Cluster,
     component: Component,
@@ -57,11 +57,11 @@ pub(super) fn of_pod(
     open(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, own)
 }
 
-/// The annotations from which ExternalDNS takes the name of a load balancer: from 0.22 on it reads only the first, before
-/// only the second.
+/// The annotations from which ExternalDNS reads a load balancer's host name. From 0.22 it reads only the first; earlier
+/// versions read only the second.
 const DNS_NAMES: [&str; 2] = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
 
-/// Returns a Service that clients outside may come in at.
+/// Returns a Service of the given type, with the load balancer settings if they apply.
 pub(super) fn open(
     cluster: &Cluster,
     template: &'static str,
@@ -80,7 +80,7 @@ pub(super) fn open(
 fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
     let wanted = &external.load_balancer;
     let domain = Some(&external.domain.value).filter(|domain| !domain.is_empty());
-    // What the user writes under one of them holds for the other.
+    // If the user sets one of the two annotations, its value is used for both.
     let chosen = DNS_NAMES.iter().find_map(|name| wanted.annotations.get(*name)).cloned();
     if let Some(host) = chosen.or_else(|| domain.map(|domain| naming::outside(&meta.name, domain))) {
         meta.annotations.extend(DNS_NAMES.map(|name| (name.to_owned(), host.clone())));
@@ -97,13 +97,13 @@ fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
     ])
 }
 
-/// What the API server takes as the data of one ConfigMap (`MaxSecretSize` of `k8s.io/kubernetes/pkg/apis/core`).
+/// The maximum data size of a ConfigMap (`MaxSecretSize` in `k8s.io/kubernetes/pkg/apis/core`).
 const CONFIG_LIMIT: usize = 1 << 20;
 
-/// Holds config files.
+/// Returns a ConfigMap with these files.
 ///
 /// # Diagnostics
-/// RMQ023 when they are larger than the API server takes.
+/// RMQ023 if the files exceed the size limit of a ConfigMap.
 pub(super) fn config(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnostics> {
     let size: usize = files.iter().map(|file| file.name.len() + file.text.len()).sum();
     if size > CONFIG_LIMIT {
@@ -117,7 +117,7 @@ pub(super) fn config(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnos
     Ok(object("config.yaml.j2", meta, context! { files }))
 }
 
-/// Returns the annotation with a hash of config files, by which a changed config restarts a Pod.
+/// Returns the checksum annotation that restarts Pods when their config files change.
 pub(super) fn checksum(files: &[File]) -> Pairs {
     let texts: Vec<&str> = files.iter().flat_map(|file| [file.name.as_str(), file.text.as_str()]).collect();
     Pairs::from([("rmq.dev/config-checksum".to_owned(), digest::hex(texts.join("\0").as_bytes()))])

@@ -11,7 +11,7 @@ use crate::yaml;
 
 const SCRIPT: &str = include_str!("../../../templates/own-name.sh");
 
-/// Returns the container that waits until this name leads somewhere.
+/// Returns the init container that waits until the advertised name resolves.
 pub(super) fn wait(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     let Component::Broker(index) = component else { return None };
     let group = cluster.groups.iter().find(|group| group.index == index)?;

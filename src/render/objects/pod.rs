@@ -15,10 +15,10 @@ use crate::render::subtree::{Lists, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
 
-/// The user and group of every container that is no broker of an adopted cluster.
+/// The UID and GID of every container, except brokers of an adopted cluster that override it.
 pub const UID: i64 = 3000;
 
-/// What differs between the Pods of the components.
+/// The Pod settings that differ between components.
 pub(super) struct PodFacts<'a> {
     pub(super) component: Component,
     pub(super) process: &'a Process,
@@ -29,14 +29,14 @@ pub(super) struct PodFacts<'a> {
 }
 
 impl<'a> PodFacts<'a> {
-    /// Returns the facts of a Pod that needs nothing special.
+    /// Returns the default Pod settings for a component.
     pub(super) fn of(process: &'a Process) -> Self {
         let (component, annotations) = (Component::Part(process.role), Pairs::new());
         Self { component, process, grace_period: 30, anti_affinity: AntiAffinity::None, annotations, uid: UID }
     }
 }
 
-/// Returns what `_pod.yaml.j2` writes.
+/// Returns the context of `_pod.yaml.j2`.
 pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
     let workload = &facts.process.workload;
     let mut labels = workload.labels.clone();
@@ -69,7 +69,7 @@ pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
         tolerations => nodes(&workload.tolerations),
         topology_spread => nodes(&workload.topology_spread),
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
-        // By default such a Pod asks the DNS of its node, which knows no name of the Kubernetes cluster.
+        // By default, a Pod on the host network uses the node's resolver, which cannot resolve cluster DNS names.
         dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
         init_containers => subtree(sequence(first.chain(values(&workload.init_containers)))),
         sidecars => nodes(&workload.sidecars),
@@ -77,10 +77,10 @@ pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
     }
 }
 
-/// Returns the user and the groups of a Pod.
+/// Returns the UID and GID fields of the Pod's `securityContext`.
 ///
-/// Where the platform gives both, files that the image keeps for its own group must stay readable: the official one has RocketMQ
-/// in a home that nobody else may enter.
+/// If the platform assigns the IDs, the Pod also needs the image's group: the official image installs RocketMQ in a
+/// home directory that other users cannot access.
 fn ids(cluster: &Cluster, uid: i64) -> yaml::Value {
     if cluster.has_fixed_ids {
         return mapping(["runAsUser", "runAsGroup", "fsGroup"].map(|name| (name, yaml::Value::Int(uid))));
@@ -88,11 +88,11 @@ fn ids(cluster: &Cluster, uid: i64) -> yaml::Value {
     mapping([("supplementalGroups", sequence([yaml::Value::Int(UID)]))])
 }
 
-/// A broker name with a domain must resolve when Java starts, and in every Pod that talks to brokers, before anyone has
-/// set up DNS for it.
+/// Returns `hostAliases` for advertised names with a domain. They must resolve at JVM startup in every Pod that
+/// connects to brokers, even before DNS is set up.
 ///
-/// A broker talks to its own group alone and a name server to nobody, unless a controller runs inside it, so another group
-/// restarts neither. The API server wants each address once.
+/// A broker connects only to its own group, and a name server to no broker unless it embeds a controller. So adding a
+/// group restarts neither. The API server requires each IP address to be unique.
 fn host_aliases(cluster: &Cluster, component: Component) -> Value {
     if *cluster.external.advertise != Advertised::Name || cluster.external.domain.is_empty() {
         return subtree(sequence([]));
@@ -113,7 +113,7 @@ fn host_aliases(cluster: &Cluster, component: Component) -> Value {
     subtree(sequence(aliases.into_iter().map(alias)))
 }
 
-/// Keeps Pods with these labels apart by node.
+/// Returns the Pod anti-affinity that spreads the selected Pods across nodes.
 fn anti_affinity(kind: AntiAffinity, selector: Pairs) -> yaml::Value {
     let term = mapping([
         ("topologyKey", "kubernetes.io/hostname".into()),
@@ -130,7 +130,7 @@ fn anti_affinity(kind: AntiAffinity, selector: Pairs) -> yaml::Value {
     mapping([("podAntiAffinity", mapping([rule]))])
 }
 
-/// What differs between the containers of the components; whatever is empty is left to the image.
+/// The container settings that differ between components. Empty fields use the image's defaults.
 #[derive(Default)]
 pub(super) struct ContainerFacts {
     pub(super) working_dir: String,
@@ -138,13 +138,13 @@ pub(super) struct ContainerFacts {
     pub(super) args: Vec<String>,
     pub(super) env: Env,
     pub(super) ports: Vec<Port>,
-    /// What is asked, and how often.
+    /// The handlers and timings of the probes.
     pub(super) probes: Option<(Questions, &'static Timings)>,
-    /// The command that is run before the container is stopped.
+    /// The command of the preStop hook.
     pub(super) before_stop: Vec<String>,
 }
 
-/// Returns what `_container.yaml.j2` writes.
+/// Returns the context of `_container.yaml.j2`.
 pub(super) fn container(cluster: &Cluster, process: &Process, facts: ContainerFacts) -> Value {
     let workload = &process.workload;
     let changes = workload.probes.as_ref();
@@ -176,12 +176,12 @@ pub(super) fn container(cluster: &Cluster, process: &Process, facts: ContainerFa
     }
 }
 
-/// Environment variables, in order, behind the time zone, which every container has.
+/// The environment variables of a container, in order. In the main container they follow `TZ`.
 #[derive(Default)]
 pub(super) struct Env(Vec<yaml::Value>);
 
 impl Env {
-    /// Returns the variables with the name and the namespace of the Pod.
+    /// Returns `POD_NAME` and `POD_NAMESPACE`.
     pub(super) fn of_pod() -> Self {
         Self::default().field("POD_NAME", "metadata.name").field("POD_NAMESPACE", "metadata.namespace")
     }
@@ -197,14 +197,14 @@ impl Env {
         if is_defined { self } else { self.set(name, value) }
     }
 
-    /// Takes a variable from a field of the Pod.
+    /// Sets a variable from a field of the Pod (downward API).
     pub(super) fn field(mut self, name: &str, path: &str) -> Self {
         let field = mapping([("fieldRef", mapping([("fieldPath", path.into())]))]);
         self.0.push(mapping([("name", name.into()), ("valueFrom", field)]));
         self
     }
 
-    /// Takes a variable from a key of a Secret.
+    /// Sets a variable from a key of a Secret.
     pub(super) fn secret(mut self, name: &str, secret: &str, key: &str) -> Self {
         let source = mapping([("secretKeyRef", mapping([("name", secret.into()), ("key", key.into())]))]);
         self.0.push(mapping([("name", name.into()), ("valueFrom", source)]));
@@ -231,9 +231,9 @@ fn words(words: &[String]) -> Value {
     subtree(sequence(words.iter().map(|word| unexpanded(word).into())))
 }
 
-/// Escapes a text so that the container gets it as it is: Kubernetes reads `$$` as `$` in arguments and variables.
+/// Escapes `$$`, which Kubernetes reduces to `$` in arguments and environment variables.
 ///
-/// `$(NAME)` is a variable of the container, and `$$(NAME)` the way to write that it is not.
+/// The variable reference `$(NAME)` and its escaped form `$$(NAME)` are left unchanged.
 fn unexpanded(text: &str) -> String {
     let (mut out, mut rest) = (String::with_capacity(text.len()), text);
     while let Some((before, behind)) = rest.find("$$").and_then(|start| rest.split_at_checked(start)) {
@@ -254,22 +254,22 @@ fn values(nodes: &[Node]) -> impl Iterator<Item = yaml::Value> {
     nodes.iter().map(|node| node.value.clone())
 }
 
-/// Returns where a container reads a volume.
+/// Returns a read-only volume mount.
 pub(super) fn folder(volume: &str, path: &str) -> yaml::Value {
     mapping([("name", volume.into()), ("mountPath", path.into()), ("readOnly", true.into())])
 }
 
-/// Returns where a container writes into a volume.
+/// Returns a writable volume mount.
 pub(super) fn writable(volume: &str, path: &str) -> yaml::Value {
     mapping([("name", volume.into()), ("mountPath", path.into())])
 }
 
-/// Returns where a container finds one file of a volume.
+/// Returns a read-only mount of one file of a volume.
 pub(super) fn file(volume: &str, path: String, name: &str) -> yaml::Value {
     mapping([("name", volume.into()), ("mountPath", path.into()), ("subPath", name.into()), ("readOnly", true.into())])
 }
 
-/// Returns a small container that runs a script to its end, with the name of its Pod.
+/// Returns a small init container that runs a Bash script, with `POD_NAME` set.
 pub(super) fn script(cluster: &Cluster, name: &str, text: &str, env: Env, mounts: Vec<yaml::Value>) -> yaml::Value {
     let parts = Helper {
         name,
@@ -290,7 +290,7 @@ pub(super) struct Helper<'a> {
     pub(super) args: Vec<String>,
     pub(super) env: Env,
     pub(super) cpu: &'static str,
-    /// What it asks for, and its limit.
+    /// The memory request and limit.
     pub(super) memory: [&'static str; 2],
     pub(super) mounts: Vec<yaml::Value>,
 }

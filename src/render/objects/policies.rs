@@ -1,4 +1,4 @@
-//! Who may connect to which port of a Pod: what `rmq addresses` lists, and nothing else.
+//! The NetworkPolicies. They allow exactly the connections that `rmq addresses` lists.
 
 use minijinja::context;
 
@@ -12,11 +12,11 @@ use crate::render::subtree::{mapping, sequence, subtree};
 use crate::rocketmq::ports;
 use crate::yaml;
 
-/// Who connects.
+/// The allowed source of a connection.
 #[derive(Clone, Copy)]
 enum Peer {
     Anybody,
-    /// Pods of every namespace.
+    /// Pods in any namespace.
     Pods,
     Group(u32),
     Parts(&'static [Role]),
@@ -24,14 +24,14 @@ enum Peer {
 
 type Ports = Vec<(u32, Peer)>;
 
-/// The Pods of a policy, its name, and the ports at which they take connections.
+/// The component that a policy selects, the policy's name, and the allowed ports.
 type Policy = (Component, String, Ports);
 
 pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     if !cluster.has_network_policies {
         return Ok(());
     }
-    // In the network of a node there is nothing that a policy could hold back.
+    // NetworkPolicies do not apply to Pods on the host network.
     let groups = if cluster.external.is_on_host_network() { &[] } else { cluster.groups.as_slice() };
     let of_groups = groups
         .iter()
@@ -48,11 +48,12 @@ fn part(cluster: &Cluster, role: Role, name: fn(&str) -> String, ports: Ports) -
     (Component::Part(role), name(&cluster.release.name), ports)
 }
 
-/// Name servers, and controllers: these know no accounts, and whoever reaches them can have another master elected.
+/// Returns the policies for name servers and controllers. Controllers have no authentication: anyone who can reach them
+/// can trigger an election.
 fn of_name_servers(cluster: &Cluster) -> Vec<Policy> {
     let metrics = OwnMetrics::of_controllers(cluster).port().map(|(_, port)| (port, Peer::Pods));
     let controller = |parts| {
-        // A broker in the network of its node comes from there.
+        // Connections from a broker on the host network come from the node's address.
         let from = if cluster.external.is_on_host_network() { Peer::Anybody } else { Peer::Parts(parts) };
         [(u32::from(ports::CONTROLLER), from)].into_iter().chain(metrics).collect::<Ports>()
     };
@@ -76,7 +77,7 @@ fn of_others(cluster: &Cluster) -> Vec<Policy> {
         part(cluster, Role::Proxy, naming::proxies, clients.into_iter().chain(metrics).collect())
     }));
     all.extend(cluster.console.iter().map(|console| {
-        // Many ingress controllers are in the network of their nodes: they come from there, not from a Pod.
+        // Many ingress controllers use the host network, so their traffic comes from a node, not from a Pod.
         let from = if console.is_outside() { Peer::Anybody } else { Peer::Pods };
         part(cluster, Role::Console, naming::console, vec![(u32::from(console.port), from)])
     }));
@@ -90,7 +91,7 @@ fn of_others(cluster: &Cluster) -> Vec<Policy> {
 
 fn of_group(cluster: &Cluster, group: &BrokerGroup) -> Ports {
     let own = Peer::Group(group.index);
-    // Whoever comes in by a node or a load balancer has the address of a node, brokers too.
+    // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
     let for_topics = if cluster.external.brokers_meet_outside() { Peer::Anybody } else { own };
     let members = group.members.iter().take(if group.has_one_port() { 1 } else { group.members.len() });
     let of_member = |member: &Member| {

@@ -1,9 +1,9 @@
-//! Probes that do not kill: a broker may recover for an hour, and a stall of its disk must not end it.
+//! Lenient probes: a broker's recovery may take an hour, and a disk stall must not kill it.
 
 use crate::render::subtree::{Lists, mapping, merge, sequence};
 use crate::yaml::{self, Node};
 
-/// Times of a probe, in seconds but for the last.
+/// The period and timeout of a probe in seconds, and its failure threshold.
 #[derive(Clone, Copy)]
 pub(super) struct Timing {
     pub(super) period: i64,
@@ -11,55 +11,53 @@ pub(super) struct Timing {
     pub(super) failures: i64,
 }
 
-/// The three probes of a component.
+/// The timings of a component's three probes.
 pub(super) struct Timings {
     pub(super) startup: Timing,
     pub(super) liveness: Timing,
     pub(super) readiness: Timing,
 }
 
-/// The probes of the console and of the exporter.
+/// The probe timings of the console and the exporter.
 pub(super) const SPRING_BOOT: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 60 },
     liveness: Timing { period: 30, timeout: 10, failures: 5 },
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
-/// Returns what runs a command in the container.
+/// Returns an `exec` action.
 pub(super) fn run(command: &[String]) -> yaml::Value {
     mapping([("command", sequence(command.iter().map(|word| word.as_str().into())))])
 }
 
 const HANDLERS: [&str; 4] = ["exec", "grpc", "httpGet", "tcpSocket"];
 
-/// What a probe does.
+/// The handler of a probe.
 #[derive(Clone)]
 pub(super) enum Question {
-    /// It opens a connection to this port.
+    /// A `tcpSocket` check of this port.
     Port(u32),
-    /// It runs this command.
+    /// An `exec` check with this command.
     Command(Vec<String>),
 }
 
-/// What the probes of a container ask.
+/// The handlers of a container's three probes.
 pub(super) struct Questions {
     pub(super) started: Question,
-    /// Whether it may go on.
     pub(super) alive: Question,
-    /// Whether it is of use.
     pub(super) ready: Question,
 }
 
 impl Questions {
-    /// A port that is open says everything.
+    /// Returns handlers that all check the same TCP port.
     pub(super) fn port(port: u32) -> Self {
         Self { started: Question::Port(port), alive: Question::Port(port), ready: Question::Port(port) }
     }
 }
 
-/// Returns a probe, with the user's changes laid over it.
+/// Returns a probe with the user's overrides merged in.
 ///
-/// A handler in the changes replaces ours: a probe with two handlers is refused by the API server.
+/// A handler in the overrides replaces the default one, because the API server rejects a probe with two handlers.
 pub(super) fn probe(question: &Question, timing: Timing, changes: Option<&Node>) -> yaml::Value {
     let given = |name: &&str| changes.and_then(|changes| changes.get(name));
     let is_replaced = HANDLERS.iter().filter_map(given).any(|handler| handler.value != yaml::Value::Null);

@@ -22,14 +22,14 @@ use crate::values::AntiAffinity;
 const COMPONENT: Component = Component::Part(Role::Proxy);
 const CONFIG_FILE: &str = "rmq-proxy.json";
 
-/// A proxy may wait for its brokers as long as they may recover.
+/// The startup probe allows a proxy to wait as long as broker recovery may take.
 const TIMINGS: Timings = Timings {
     startup: Timing { period: 5, timeout: 5, failures: 720 },
     liveness: Timing { period: 20, timeout: 5, failures: 6 },
     readiness: Timing { period: 3, timeout: 5, failures: 3 },
 };
 
-/// Before it stops, a proxy waits until the nodes send it no new clients.
+/// Includes the preStop delay, during which nodes stop routing new connections to the proxy.
 const GRACE_PERIOD: u32 = 60;
 const BEFORE_STOP: [&str; 2] = ["sleep", "5"];
 
@@ -48,9 +48,9 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
 
 /// Returns the text of the config file.
 ///
-/// Clients get back the port that they have dialled, which a node port needs. After a failover a proxy learns of the new
-/// master in three seconds instead of twenty. A proxy that ends keeps the stream over which clients have introduced
-/// themselves, while the next one refuses them as unknown: for half a minute by default.
+/// A proxy advertises the port that the client connected to, which node ports require. After a failover, it finds the
+/// new master in three seconds instead of twenty. The shutdown time is short: a terminating proxy keeps its clients'
+/// telemetry streams open, for 30 s by default, and meanwhile other proxies reject those clients as unknown.
 fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
     let mut settings = json!({
         "rocketMQClusterName": cluster.cluster_name,
@@ -76,11 +76,11 @@ fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
     format!("{settings:#}\n")
 }
 
-/// How large a message may be, for brokers and for proxies: these know nothing of what brokers take, and refuse more than 4 MiB
-/// from clients that speak gRPC.
+/// The key for the maximum message size, which is copied from the brokers. Proxies do not know the brokers' limit, and
+/// by default reject gRPC messages above 4 MiB.
 const LARGEST_MESSAGE: &str = "maxMessageSize";
 
-/// A proxy asks the brokers who may do what, with an account of its own.
+/// Enables ACL. A proxy fetches users and permissions from the brokers, using its own credentials.
 const ACCOUNTS: [(&str, &str); 6] = [
     ("authenticationEnabled", "true"),
     ("authenticationMetadataProvider", "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider"),

@@ -1,4 +1,4 @@
-//! A Job that sends a message of its own and reads it back.
+//! The Job that produces and consumes a test message.
 
 use minijinja::context;
 
@@ -9,15 +9,15 @@ use crate::cluster::{Cluster, naming};
 
 const SCRIPT: &str = include_str!("../../../templates/smoke-test.sh");
 
-/// Seconds that the script may take to end after its own deadline.
+/// The seconds that the script has to exit after its own timeout.
 const MARGIN: u32 = 60;
 
-/// Returns the seconds after which Kubernetes ends the Job.
+/// Returns the Job's `activeDeadlineSeconds`.
 pub fn deadline(cluster: &Cluster) -> u32 {
     cluster.smoke_test.timeout.saturating_add(MARGIN)
 }
 
-/// Returns the Job; `content_hash` is the end of its name.
+/// Returns the Job. `content_hash` is the suffix of its name.
 pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Object {
     let test = &cluster.smoke_test;
     let facts = PodFacts { grace_period: 5, ..PodFacts::of(&test.process) };

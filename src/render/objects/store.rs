@@ -1,4 +1,4 @@
-//! Where a broker keeps its messages, and a controller what it knows of brokers.
+//! The store volumes of brokers and controllers.
 
 use minijinja::{Value, context};
 
@@ -13,13 +13,13 @@ use crate::yaml;
 
 pub(in crate::render) const CLAIM: &str = "store";
 
-/// Returns what a template writes of Pods that keep nothing.
+/// Returns the template context for Pods without a store.
 pub(super) fn none() -> Value {
     let nothing = || subtree(yaml::Value::Null);
     context! { claims => false, mounts => nothing(), volumes => nothing() }
 }
 
-/// Returns what a template writes of a store that is mounted at this path.
+/// Returns the template context for a store that is mounted at `path`.
 pub(super) fn store(cluster: &Cluster, path: &str, size: &Quantity) -> Value {
     let persistence = &cluster.brokers.persistence;
     let storage_class = match (persistence.r#type, persistence.storage_class.as_str()) {
@@ -56,10 +56,10 @@ fn volume(cluster: &Cluster) -> Option<yaml::Value> {
     Some(mapping([("name", CLAIM.into()), source]))
 }
 
-/// A Pod, and the index of the node on which its volume lies.
+/// A Pod name, and the index of the node that has its volume.
 type Place<'a> = (&'a str, Option<usize>);
 
-/// Returns the local volume of a Pod, when stores are kept in one.
+/// Returns the local PV of a Pod, if the persistence type is `local`.
 pub(super) fn local_volume(
     cluster: &Cluster,
     component: Component,

@@ -1,6 +1,7 @@
-//! What Pods get that speak TLS, and the certificate that cert-manager makes for them.
+//! The TLS settings of Pods, and the cert-manager Certificate.
 //!
-//! RocketMQ has one setting for a whole process: it holds for every port that it opens, and for every server that it asks.
+//! RocketMQ configures TLS per process: the settings apply to every port that it opens and every connection that it
+//! makes.
 
 use std::net::IpAddr;
 
@@ -20,7 +21,7 @@ use crate::yaml;
 const VOLUME: &str = "certificate";
 const DIR: &str = "/run/tls";
 
-/// The files, by the names that every Secret of this type has.
+/// The certificate and key, under their standard names in a TLS Secret.
 const CERTIFICATE_FILE: &str = "/run/tls/tls.crt";
 const KEY_FILE: &str = "/run/tls/tls.key";
 
@@ -41,9 +42,10 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     sink.put(object("certificate.yaml.j2", meta, own))
 }
 
-/// Returns the options of a Java process that serves.
+/// Returns the JVM options of a server.
 ///
-/// By itself RocketMQ takes TLS from whoever wants it, with a certificate that it makes at each start and nobody can check.
+/// By default RocketMQ accepts TLS with a self-signed certificate, which it generates at each start and no client can
+/// verify.
 pub(super) fn options(cluster: &Cluster) -> Vec<String> {
     if cluster.tls.is_none() {
         return vec!["-Dtls.server.mode=disabled".to_owned()];
@@ -58,17 +60,18 @@ pub(super) fn options(cluster: &Cluster) -> Vec<String> {
     server.into_iter().chain(client_option(cluster).map(str::to_owned)).collect()
 }
 
-/// Returns the option of Java with which a client uses TLS.
+/// Returns the JVM option that enables TLS for outgoing connections.
 pub(super) fn client_option(cluster: &Cluster) -> Option<&'static str> {
     cluster.speaks_tls().then_some("-Dtls.enable=true")
 }
 
-/// Tells a script that asks servers to use TLS.
+/// Sets `TLS` for scripts that connect to servers, if the servers require it.
 pub(super) fn for_scripts(cluster: &Cluster, env: Env) -> Env {
     if cluster.refuses_plaintext() { env.set("TLS", "required") } else { env }
 }
 
-/// Returns what a proxy is told for gRPC. It notices a renewed certificate only when this and the options name the same files.
+/// Returns a proxy's TLS settings for gRPC. It reloads a renewed certificate only if these settings and the JVM options
+/// name the same files.
 pub(super) fn proxy_settings(cluster: &Cluster) -> Vec<(String, Value)> {
     if cluster.tls.is_none() {
         return Vec::new();
@@ -77,7 +80,7 @@ pub(super) fn proxy_settings(cluster: &Cluster) -> Vec<(String, Value)> {
         ("tlsTestModeEnable", false.into()),
         ("tlsCertPath", CERTIFICATE_FILE.into()),
         ("tlsKeyPath", KEY_FILE.into()),
-        // By default it looks once an hour.
+        // The default is one hour.
         ("tlsCertWatchIntervalMs", 10_000.into()),
     ];
     settings.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()
@@ -87,13 +90,13 @@ fn serves(role: Role) -> bool {
     matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy)
 }
 
-/// Returns where the main container of a part finds the certificate.
+/// Returns the main container's mount for the certificate.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let has_one = cluster.tls.is_some() && serves(role);
     has_one.then(|| folder(VOLUME, DIR))
 }
 
-/// Returns the volume with the certificate. A changed Secret reaches it within a minute or two.
+/// Returns the certificate volume. The kubelet propagates an updated Secret within a minute or two.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let secret = mapping([("secretName", cluster.tls.as_ref()?.secret.as_str().into())]);
     serves(role).then(|| mapping([("name", VOLUME.into()), ("secret", secret)]))

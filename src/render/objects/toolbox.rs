@@ -1,4 +1,4 @@
-//! A Pod for `mqadmin`.
+//! The Deployment for running `mqadmin`.
 
 use minijinja::context;
 

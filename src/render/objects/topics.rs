@@ -1,4 +1,4 @@
-//! A Job that makes the topics and groups of consumers which brokers lack.
+//! The Job that creates missing topics and consumer groups.
 
 use minijinja::context;
 
@@ -18,7 +18,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
     })
 }
 
-/// Returns the number by which RocketMQ says it.
+/// Returns RocketMQ's numeric `perm` value.
 fn permission(access: TopicAccess) -> &'static str {
     match access {
         TopicAccess::Unchanged => "",

@@ -1,6 +1,7 @@
-//! Why the manifests are as they are: for each kind of object the decisions that a reader asks about.
+//! Explains the design decisions in the rendered manifests, for each kind of object.
 //!
-//! The comments in a manifest are for whoever has only that; here is what a page shows beside it, in both languages.
+//! The web UI shows these explanations next to a manifest, in English or Chinese. They complement the manifest's own
+//! comments.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -11,41 +12,41 @@ use crate::diagnostic::source::{Sources, Span, in_order};
 use crate::render::Rendered;
 use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 
-/// One decision.
+/// The explanation of one design decision.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reason {
-    /// Where it shows.
+    /// The field or line that it explains.
     pub at: At,
-    /// Why, in English.
+    /// The English text.
     pub text: &'static str,
-    /// Why, in Chinese.
+    /// The Chinese text.
     pub text_zh: &'static str,
-    /// The check that says more, and finds the opposite in values.
+    /// The lint rule that documents the decision and reports values that contradict it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<&'static str>,
 }
 
-/// Where a decision shows in an object.
+/// The position in an object that an explanation refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum At {
-    /// At a field, as the API server prints paths.
+    /// A field path, in the API server's notation.
     Field(&'static str),
-    /// At a line that begins so, behind its indentation.
+    /// The line that starts with this text, ignoring indentation.
     Line(&'static str),
 }
 
-/// A decision with its place in the text of an object.
+/// An explanation and its position in a rendered object.
 #[derive(Clone, Debug)]
 pub struct Found {
-    /// The bytes of the key or of the line.
+    /// The byte range of the key or line.
     pub range: Range<usize>,
-    /// The decision.
+    /// The explanation.
     pub reason: &'static Reason,
 }
 
-/// A decision, the templates in whose objects it shows, and whether it only holds for brokers that elect a leader.
+/// An explanation, the templates that it applies to, and whether it applies only to DLedger brokers.
 struct Entry {
     templates: &'static str,
     is_of_raft: bool,
@@ -72,12 +73,12 @@ fn shown(template: &str) -> impl Iterator<Item = &'static Entry> {
     ALL.iter().filter(move |entry| entry.templates.split(' ').any(|own| own == name))
 }
 
-/// Every decision by the template in whose objects it shows.
+/// Returns all explanations for a template.
 pub fn all(template: &str) -> Vec<&'static Reason> {
     shown(template).map(|entry| &entry.reason).collect()
 }
 
-/// Returns the decisions that show in an object, in the order of its lines.
+/// Returns the explanations that apply to an object, in line order.
 pub fn of(object: &Rendered) -> Vec<Found> {
     let source = Sources::new().add("", "");
     let span = Span::new(0, object.text.len());
@@ -89,7 +90,7 @@ pub fn of(object: &Rendered) -> Vec<Found> {
         };
         Some(Found { range: range?, reason })
     };
-    // The port stands in the Service and in the StatefulSet of such brokers.
+    // Both the Service and the StatefulSet of DLedger brokers declare this port.
     let is_raft = object.text.contains("name: raft\n");
     let reasons = shown(object.template).filter(|entry| is_raft || !entry.is_of_raft).map(|entry| &entry.reason);
     let all: Vec<Found> = reasons.filter_map(found).collect();
@@ -97,7 +98,7 @@ pub fn of(object: &Rendered) -> Vec<Found> {
     order.into_iter().filter_map(|number| all.get(number).cloned()).collect()
 }
 
-/// Returns the bytes of the key of a field.
+/// Returns the byte range of a field's key.
 fn key(tree: &Node, field: &str) -> Option<Range<usize>> {
     let (mut path, mut rest) = (FieldPath::root(), field);
     while !rest.is_empty() {

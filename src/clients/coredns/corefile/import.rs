@@ -1,4 +1,4 @@
-//! What `import` names: a snippet of the same file, or files that only CoreDNS sees.
+//! The `import` directive. It refers to a snippet in the same Corefile, or to files that only CoreDNS can read.
 
 use super::Fault;
 use super::lexer::Token;
@@ -8,26 +8,26 @@ use crate::diagnostic::source::Span;
 /// An `import` of files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Import {
-    /// The file, or a pattern for files.
+    /// The file name or glob pattern.
     pub pattern: String,
-    /// The bytes of the word and its argument.
+    /// The span of `import` and its argument.
     pub span: Span,
-    /// Where it stands.
+    /// The level at which it appears.
     pub place: ImportPlace,
 }
 
-/// Where an `import` stands.
+/// The level at which an `import` appears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImportPlace {
-    /// Outside of the server blocks: the files bring more of them.
+    /// At the top level, where it imports server blocks.
     Top,
-    /// Among the directives of the server block with this number: the files bring more of those.
+    /// In the server block with this index, where it imports directives.
     Block(usize),
-    /// Inside the braces of a directive of the server block with this number.
+    /// Inside the braces of a directive, in the server block with this index.
     Directive(usize),
 }
 
-/// Refuses a pattern that CoreDNS refuses whatever files there are.
+/// Rejects a pattern that CoreDNS rejects regardless of which files exist.
 pub(super) fn check(pattern: &Token) -> Result<(), Fault> {
     let count = |wildcard: char| pattern.text.matches(wildcard).count();
     let has_class = pattern.text.contains('[') && pattern.text.contains(']');
@@ -42,8 +42,8 @@ pub(super) fn check(pattern: &Token) -> Result<(), Fault> {
     Ok(())
 }
 
-/// Returns true for a `[` without its `]`, and for a backslash at the end; behind a `*` CoreDNS finds that out only when
-/// there are files to compare.
+/// Returns true for an unclosed `[` or a trailing backslash. After a `*`, CoreDNS detects these only if there are files
+/// to match.
 fn is_malformed(pattern: &str) -> bool {
     let mut chars = pattern.trim_end_matches('/').chars();
     loop {

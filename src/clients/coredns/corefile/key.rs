@@ -1,27 +1,27 @@
-//! The keys of a server block: which names it answers, on which port.
+//! The keys of a server block: the zones and ports that it serves.
 
 use crate::diagnostic::say;
 use std::net::IpAddr;
 
 use super::{Fault, Token};
 
-/// A zone that a server block answers, with its port.
+/// A zone and port that a server block serves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Key {
-    /// The word, without the comma behind it.
+    /// The token, without a trailing comma.
     pub token: Token,
-    /// The names that it stands for.
+    /// The zone.
     pub zone: Zone,
-    /// The port as a number; CoreDNS looks at its range when it starts.
+    /// The port number. CoreDNS checks its range only at startup.
     pub port: String,
-    /// `dns`, or another way on which queries come.
+    /// The scheme, such as `dns` or `tls`.
     pub transport: &'static str,
 }
 
-/// The names that a key stands for.
+/// The DNS zone of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Zone {
-    /// A domain in lower case, with the dot at its end.
+    /// A lower-case domain with a trailing dot.
     Domain(String),
     /// The reverse zones of a network.
     Reverse(String),
@@ -38,17 +38,17 @@ const TRANSPORTS: [(&str, &str); 7] = [
     ("unix", ""),
 ];
 
-/// The limits of DNS, in bytes.
+/// The length limits of DNS, in bytes.
 const LONGEST_NAME: usize = 255;
 const LONGEST_LABEL: usize = 63;
 
 impl Key {
-    /// Returns a key whose parts are not worked out yet.
+    /// Returns a key that is not parsed yet.
     pub(super) fn raw(token: Token) -> Self {
         Self { token, zone: Zone::Domain(String::new()), port: String::new(), transport: "dns" }
     }
 
-    /// Works out the parts.
+    /// Parses the token into transport, zone and port.
     pub(super) fn normalise(&mut self) -> Result<(), Fault> {
         let text = self.token.text.as_str();
         let found = TRANSPORTS.iter().find_map(|(transport, port)| {
@@ -78,7 +78,7 @@ impl Key {
 }
 
 impl Zone {
-    /// Returns true when a name, in lower case and with its dot, is in the zone.
+    /// Returns true if the zone contains `name`, which must be lower-case with a trailing dot.
     pub fn holds(&self, name: &str) -> bool {
         match self {
             Self::Domain(domain) if domain == "." => true,
@@ -90,7 +90,7 @@ impl Zone {
     }
 }
 
-/// Splits the port off; says what is wrong with the rest.
+/// Splits a key into host and port, and validates the host.
 fn split(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     let (host, port) = match text.rsplit_once(':') {
         Some((_, "")) => return Err("nothing follows the colon"),
@@ -118,7 +118,7 @@ fn is_network(text: &str) -> bool {
     }
 }
 
-/// Returns a name with the dot at its end.
+/// Returns a name with a trailing dot.
 pub(crate) fn qualified(name: &str) -> String {
     let is_qualified = name.strip_suffix('.').is_some_and(|rest| {
         let slashes = rest.len() - rest.trim_end_matches('\\').len();
@@ -127,7 +127,7 @@ pub(crate) fn qualified(name: &str) -> String {
     if is_qualified { name.to_owned() } else { format!("{name}.") }
 }
 
-/// Returns true for what CoreDNS takes for a domain name: labels of at most 63 bytes, none empty, any bytes in them.
+/// Returns true if CoreDNS accepts this domain name: non-empty labels of at most 63 arbitrary bytes.
 fn is_domain(name: &str) -> bool {
     if name.is_empty() {
         return false;

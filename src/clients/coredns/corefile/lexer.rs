@@ -1,33 +1,33 @@
-//! From text to words, as CoreDNS cuts them.
+//! Splits a Corefile into tokens, as CoreDNS does.
 
 use std::iter::Peekable;
 use std::str::CharIndices;
 
 use crate::diagnostic::source::Span;
 
-/// A word of a Corefile.
+/// A token of a Corefile.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Token {
-    /// What CoreDNS takes it for: without quotes, and with every variable of the environment taken as empty.
+    /// The text without quotes, and with every environment variable replaced by the empty string.
     pub text: String,
-    /// The line on which it begins, from 1.
+    /// The 1-based line on which the token starts.
     pub line: usize,
-    /// Its bytes, quotes included.
+    /// The span, including quotes.
     pub span: Span,
-    /// True when a variable of the environment stands in it, so that only CoreDNS knows its value.
+    /// True if the token contains an environment variable, so that only CoreDNS knows its value.
     pub has_variable: bool,
-    /// True when it stands in a snippet, and was brought here by `import`.
+    /// True if the token was imported from a snippet.
     pub is_imported: bool,
 }
 
 impl Token {
-    /// Returns the line on which it ends.
+    /// Returns the line on which the token ends.
     pub(super) fn last_line(&self) -> usize {
         self.line + self.text.matches('\n').count()
     }
 }
 
-/// Cuts a text into words.
+/// Splits a text into tokens.
 pub(super) fn tokens(text: &str) -> Vec<Token> {
     let mut lexer = Lexer { text, chars: text.char_indices().peekable(), line: 1 };
     lexer.chars.next_if(|(_, first)| *first == '\u{feff}');
@@ -41,10 +41,10 @@ struct Lexer<'a> {
 }
 
 impl Lexer<'_> {
-    /// Reads the next word.
+    /// Reads the next token.
     ///
-    /// A `#` hides what follows up to the end of the line; behind a word, where no blank is before it, only up to the
-    /// next blank.
+    /// A `#` starts a comment that runs to the end of the line. Directly after a token, it hides only the text up to
+    /// the next whitespace.
     fn token(&mut self) -> Option<Token> {
         let (mut word, mut start, mut line) = (String::new(), 0, self.line);
         let mut is_hidden = false;
@@ -76,7 +76,7 @@ impl Lexer<'_> {
         (!word.is_empty()).then(|| token(word, line, Span::new(start, end)))
     }
 
-    /// Reads a word up to its closing quote; nothing but a quote can be escaped in it.
+    /// Reads a token up to its closing quote. Only a quote can be escaped.
     fn quoted(&mut self, start: usize) -> Option<Token> {
         let (mut word, line) = (String::new(), self.line);
         let mut is_escaped = false;

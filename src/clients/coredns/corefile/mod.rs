@@ -1,7 +1,7 @@
-//! A Corefile, read as CoreDNS reads it: server blocks, their keys and directives, each with its place.
+//! Parses a Corefile as CoreDNS does, into server blocks, keys and directives with their spans.
 //!
-//! **Invariant:** what CoreDNS' own parser refuses is refused, and what it takes is read the same; files that are
-//! imported are not seen and bring nothing, and variables of the environment are empty.
+//! **Invariant:** this parser accepts and rejects the same input as CoreDNS' parser, with the same result. Imported
+//! files and environment variables are treated as empty.
 
 mod import;
 mod key;
@@ -28,35 +28,35 @@ pub struct Corefile {
 /// A server block.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerBlock {
-    /// The zones with their ports that it answers.
+    /// The zones and ports that the block serves.
     pub keys: Vec<Key>,
-    /// Its `{`; absent where the only server block of a file has no braces.
+    /// The opening brace; `None` if the file's only server block has no braces.
     pub open: Option<Token>,
-    /// Its `}`; absent without a `{`, and where CoreDNS takes the brace of a directive for it.
+    /// The closing brace; `None` without an opening one, or if CoreDNS uses a directive's brace instead.
     pub close: Option<Token>,
-    /// Its directives, in order; those of imported snippets where they are imported.
+    /// The directives in order, with snippet imports expanded.
     pub directives: Vec<Directive>,
 }
 
-/// A directive of a server block: the name of a plugin and what it is given.
+/// A directive of a server block: a plugin name and its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Directive {
-    /// The name.
+    /// The plugin name.
     pub name: String,
-    /// Its words, the name first, braces included.
+    /// All tokens, starting with the name and including braces.
     pub tokens: Vec<Token>,
 }
 
-/// A place that stops CoreDNS, and the way out.
+/// A syntax error that prevents CoreDNS from starting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// The bytes of the Corefile that it is about.
+    /// The span of the error in the Corefile.
     pub span: Span,
-    /// What was found.
+    /// The description of the error.
     pub message: Sentence,
-    /// The way out.
+    /// How to fix the error.
     pub help: Sentence,
-    /// True when it comes of a variable of the environment, which CoreDNS may know.
+    /// True if the error is caused by an environment variable, which may be set when CoreDNS runs.
     pub is_of_variable: bool,
 }
 
@@ -67,11 +67,11 @@ impl Fault {
 }
 
 impl Corefile {
-    /// Reads a text.
+    /// Parses a Corefile.
     ///
     /// # Errors
     ///
-    /// The first place that stops CoreDNS.
+    /// The first error that would prevent CoreDNS from starting.
     pub fn parse(text: &str) -> Result<Self, Fault> {
         let mut corefile = parser::parse(text)?;
         for block in &mut corefile.blocks {
@@ -95,18 +95,18 @@ pub(crate) fn attached_brace(text: &str) -> Option<Fault> {
 }
 
 impl Directive {
-    /// Returns the place of its name.
+    /// Returns the span of the plugin name.
     pub(super) fn span(&self) -> Span {
         self.tokens.first().map_or(Span::new(0, 0), |token| token.span)
     }
 
-    /// Returns true when a plugin can have such a name.
+    /// Returns true if the name is syntactically valid for a plugin.
     pub fn is_plugin(&self) -> bool {
         let is_usual = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
         !self.name.is_empty() && self.name.bytes().all(is_usual)
     }
 
-    /// Returns the first word of each line directly inside of its braces.
+    /// Returns the first token of each line directly inside the directive's braces.
     pub fn options(&self) -> impl Iterator<Item = &Token> {
         let (mut depth, mut line) = (0_usize, 0);
         self.tokens.iter().filter(move |token| {
@@ -122,7 +122,7 @@ impl Directive {
 }
 
 impl ServerBlock {
-    /// Returns what is wrong with a first key that was meant as a comment.
+    /// Returns an error if the first key starts with `//`, which is not a comment in a Corefile.
     pub(super) fn comment(&self) -> Option<Fault> {
         let first = self.keys.first().filter(|key| key.token.text.starts_with("//"))?;
         Some(Fault::new(first.token.span, "`//` begins no comment in a Corefile", "use `#`"))

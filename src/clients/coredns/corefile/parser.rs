@@ -1,7 +1,7 @@
-//! From words to server blocks, as CoreDNS groups them.
+//! Groups tokens into server blocks, as CoreDNS does.
 //!
-//! CoreDNS looks at lines by comparing numbers, also of words that `import` brought from another place of the file.
-//! What seems odd here is there too: the tests ask the real parser.
+//! CoreDNS detects line breaks by comparing line numbers, even for tokens that `import` copied from elsewhere in the
+//! file. Such quirks are deliberate: the tests compare this parser with the real one.
 
 use crate::diagnostic::{Sentence, say};
 use std::collections::BTreeMap;
@@ -11,12 +11,12 @@ use super::lexer::{self, Token};
 use super::{Corefile, Directive, Fault, Key, ServerBlock, variables};
 use crate::diagnostic::source::Span;
 
-/// CoreDNS gives up after as many imports of snippets, to end circles.
+/// CoreDNS stops after this many snippet imports, to break cycles.
 const MOST_IMPORTS: usize = 10_000;
-/// More words than any Corefile has that fits into a `ConfigMap`.
+/// More tokens than any Corefile that fits into a ConfigMap has.
 const MOST_TOKENS: usize = 500_000;
 
-/// Reads the server blocks of a text.
+/// Parses the server blocks of a Corefile.
 pub(super) fn parse(text: &str) -> Result<Corefile, Fault> {
     let mut rest = lexer::tokens(text);
 
@@ -30,16 +30,16 @@ pub(super) fn parse(text: &str) -> Result<Corefile, Fault> {
 
 #[derive(Default)]
 struct Parser {
-    /// The words to come, the next one last.
+    /// The remaining tokens, in reverse order.
     rest: Vec<Token>,
     /// The length of the text.
     end: usize,
-    /// The word that is looked at; at the end of the file it stays the last one.
+    /// The current token. At the end of the file, it remains the last one.
     current: Option<Token>,
     previous: Option<Token>,
     snippets: BTreeMap<String, Vec<Token>>,
     expansions: usize,
-    /// How many words imports brought.
+    /// The number of tokens that imports have added.
     brought: usize,
     done: Corefile,
     block: ServerBlock,
@@ -52,13 +52,13 @@ impl Parser {
         true
     }
 
-    /// Steps to the next word if it stands on the line of this one.
+    /// Advances to the next token if it is on the same line.
     fn step_on_line(&mut self) -> bool {
         let here = self.current.as_ref().map(Token::last_line);
         here == self.rest.last().map(|next| next.line) && self.step()
     }
 
-    /// Takes the last step back.
+    /// Undoes the last advance.
     fn back(&mut self) {
         self.rest.extend(self.current.take());
         self.current = self.previous.take();
@@ -104,7 +104,7 @@ impl Parser {
         Ok(())
     }
 
-    /// Reads the keys of a server block; returns false when the file ends with them.
+    /// Parses the keys of a server block. Returns false if the file ends after them.
     fn keys(&mut self) -> Result<bool, Fault> {
         let mut is_more_wanted = false;
         loop {
@@ -192,7 +192,7 @@ impl Parser {
 
     fn body(&mut self) -> Result<(), Fault> {
         if !self.is_at("{") {
-            // A file with a single server block needs no braces: this word is the first directive.
+            // A file with a single server block needs no braces: this token is the first directive.
             self.back();
             return self.directives();
         }
@@ -253,7 +253,7 @@ impl Parser {
         Ok(())
     }
 
-    /// Puts in the place of `import` and its argument what it brings; the word before it is then the current one.
+    /// Replaces `import` and its argument with the imported tokens, and makes the preceding token current.
     fn import(&mut self, place: ImportPlace) -> Result<(), Fault> {
         let (before, import) = (self.previous.clone(), self.span());
         if !self.step_on_line() {
@@ -290,7 +290,7 @@ fn unclosed(opening: Span, what: impl Into<Sentence>) -> Fault {
     Fault::new(opening, say!("{} is not closed", what.into()), "add the `}` that is missing")
 }
 
-/// Refuses a snippet that imports itself.
+/// Rejects a snippet that imports itself.
 fn refuse_itself(name: &str, body: &[Token]) -> Result<(), Fault> {
     let mut before: Option<&Token> = None;
     for pair in body.windows(2) {

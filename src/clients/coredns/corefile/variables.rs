@@ -1,23 +1,23 @@
-//! Variables of CoreDNS' environment: `{$NAME}` and `{%NAME%}`.
+//! Environment variable references in a Corefile: `{$NAME}` and `{%NAME%}`.
 
 use super::Token;
 
-/// Returns a word with every variable of the environment taken as empty, as it is where none is set.
+/// Removes all variable references, as CoreDNS does if the variables are unset.
 pub(super) fn without(word: &str) -> String {
     taken_out(&taken_out(word, "{%", "%}"), "{$", "}")
 }
 
-/// Takes the variables out of a word, and marks it when there were some.
+/// Removes variable references from a token, and sets `has_variable` if there were any.
 pub(super) fn replace(token: &mut Token) {
     let text = without(&token.text);
     token.has_variable |= text != token.text;
     token.text = text;
 }
 
-/// At most this many variables are taken out of a word: each takes a pass over it.
+/// The maximum number of references to remove from one token. Each needs a pass over the text.
 const MOST: usize = 100;
 
-/// A reference without a name ends the search, wherever it stands: so CoreDNS does it.
+/// Removes references of one syntax. As in CoreDNS, a reference with an empty name ends the search.
 fn taken_out(word: &str, open: &str, close: &str) -> String {
     let mut word = word.to_owned();
     for _ in 0..MOST {

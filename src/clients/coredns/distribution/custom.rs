@@ -1,5 +1,5 @@
-//! The ConfigMap `coredns-custom`, whose keys a managed Corefile imports: `*.override` into the server block `.:53`,
-//! `*.server` beside it.
+//! The ConfigMap `coredns-custom`. A managed Corefile imports its `*.override` keys into the server block `.:53`, and
+//! its `*.server` keys at the top level.
 
 use super::object::{config_map, document, lines};
 use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
@@ -7,7 +7,7 @@ use crate::clients::coredns::Strategy;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Said;
 
-/// k3s: it writes the Corefile anew whenever a server starts.
+/// k3s, which regenerates the Corefile whenever a server starts.
 pub(super) const K3S: Distribution = Distribution {
     word: "k3s",
     title: "k3s",
@@ -41,7 +41,7 @@ const PRIVATE: Said = Said(
     "私有集群已有 hosts 块，而 CoreDNS 只接受一个：此时请用 `--strategy zone`。",
 );
 
-/// Returns the object. Other keys of the `ConfigMap` belong to others, and server-side apply leaves them.
+/// Returns the ConfigMap. Server-side apply preserves keys that other managers own.
 fn print(order: &Order<'_>, remarks: &[Said]) -> Result<Printed, Diagnostics> {
     let ending = match order.strategy {
         Strategy::Zone => "server",

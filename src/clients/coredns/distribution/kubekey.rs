@@ -1,4 +1,4 @@
-//! `KubeKey`: the section `dns:` of its cluster file; it writes the ConfigMaps itself.
+//! `KubeKey`, which generates the ConfigMaps from the `dns:` section of its cluster file.
 
 use super::object::{document, list, mapping};
 use super::{Distribution, NodeLocal, Order, Printed, node_local, object};

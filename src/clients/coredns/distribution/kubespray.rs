@@ -1,4 +1,4 @@
-//! kubespray: `group_vars`; it writes the ConfigMaps anew at every run.
+//! kubespray, which regenerates the ConfigMaps from `group_vars` at every run.
 
 use super::object::{document, mapping};
 use super::{Distribution, NodeLocal, Order, Printed, node_local, object};

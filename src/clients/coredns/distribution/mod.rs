@@ -1,10 +1,10 @@
 //! How each Kubernetes distribution accepts extra DNS names: the object or file, ready to apply.
 //!
-//! A distribution that writes its Corefile anew has a place of its own for such names; only where it has none, the
-//! Corefile itself is edited. Sources of the facts, with dates, stand in tests/data/coredns/README.md.
+//! A distribution that regenerates its Corefile has its own mechanism for extra names. The Corefile is edited only
+//! where there is none. tests/data/coredns/README.md lists the sources, with dates.
 //!
-//! **Invariant:** what is printed is YAML that an API server or the tool of the distribution reads, after comments; a
-//! strategy that cannot work is refused, never replaced.
+//! **Invariant:** the output is comments followed by YAML that the API server or the distribution's tool accepts. An
+//! unsupported strategy is rejected, never silently replaced.
 
 mod ack;
 mod custom;
@@ -21,34 +21,34 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, say};
 use crate::i18n::{Language, Said};
 use crate::values::schema::shown::either;
 
-/// A distribution of Kubernetes.
+/// A Kubernetes distribution.
 #[derive(Debug)]
 pub struct Distribution {
-    /// The word for it.
+    /// The value of `--distribution`.
     pub word: &'static str,
-    /// What it is called.
+    /// The display name.
     pub title: &'static str,
     /// The default strategy.
     best: Strategy,
-    /// The strategies that cannot work, each with the reason.
+    /// The unsupported strategies, each with the reason.
     unfit: &'static [(Strategy, &'static str)],
-    /// Whether its `NodeLocal` `DNSCache` asks CoreDNS for names outside of the cluster domain.
+    /// How its `NodeLocal DNSCache` resolves names outside the cluster domain.
     node_local: NodeLocal,
     print: fn(&Order<'_>) -> Result<Printed, Diagnostics>,
 }
 
-/// Whom the `NodeLocal` `DNSCache` of a distribution asks for names outside of the cluster domain.
+/// How the `NodeLocal DNSCache` of a distribution resolves names outside the cluster domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum NodeLocal {
-    /// The resolver of the node, so that CoreDNS never sees the names.
+    /// Forwards them to the node's resolver, bypassing CoreDNS.
     Bypasses,
-    /// The same, but the distribution gives it the hosts lines of CoreDNS too.
+    /// Bypasses CoreDNS, but the distribution also gives it CoreDNS' hosts entries.
     AnswersHosts,
-    /// CoreDNS; the text says where the distribution documents that.
+    /// Forwards them to CoreDNS. The text says where the distribution documents this.
     AsksCoreDns(Said),
 }
 
-/// Every distribution, in the order of the help.
+/// All distributions, in the order in which `--help` lists them.
 pub const ALL: [&Distribution; 10] = [
     &stock::KUBEADM,
     &custom::K3S,
@@ -62,7 +62,7 @@ pub const ALL: [&Distribution; 10] = [
     &stock::EKS,
 ];
 
-/// What is to be printed.
+/// The inputs for generating a distribution's DNS configuration.
 struct Order<'a> {
     name: &'static str,
     cluster: &'a Access,
@@ -77,22 +77,22 @@ const CORE_DNS: Said = Said("the CoreDNS of {}", "{} 的 CoreDNS");
 const APPLY: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 
 impl Distribution {
-    /// Every word for one, in the order of the help.
+    /// Returns the names of all distributions, in the order of [`ALL`].
     pub fn words() -> impl Iterator<Item = &'static str> {
         ALL.iter().map(|distribution| distribution.word)
     }
 
-    /// Returns what a word stands for.
+    /// Looks up a distribution by name.
     pub fn parse(word: &str) -> Option<&'static Self> {
         ALL.into_iter().find(|distribution| distribution.word == word)
     }
 
-    /// Returns the text that makes its cluster DNS answer the names of a cluster, with comments in this language;
-    /// `asked` is the strategy of the call.
+    /// Returns the configuration that makes this distribution's DNS resolve a cluster's names, with comments in
+    /// `language`. `requested` overrides the strategy in the values.
     ///
     /// # Diagnostics
     ///
-    /// RMQ029 and RMQ030 as [`super::snippet`]; RMQ040 for a strategy that cannot work there, RMQ041 to RMQ044 as
+    /// RMQ029 and RMQ030 as in [`super::snippet`]; RMQ040 for an unsupported strategy; RMQ041 to RMQ044 as in
     /// [`remarks::remarks`].
     pub fn custom(
         &self,
@@ -126,7 +126,7 @@ impl Distribution {
 }
 
 impl NodeLocal {
-    /// Returns true when queries for names outside of the cluster domain never reach our lines.
+    /// Returns true if queries for names outside the cluster domain never reach the generated entries.
     fn bypasses(self, strategy: Strategy) -> bool {
         match self {
             Self::Bypasses => true,
@@ -142,45 +142,45 @@ impl Order<'_> {
         snippet(self.cluster, self.strategy, PORT)
     }
 
-    /// Returns a comment with these texts in its gaps.
+    /// Returns a localized comment with its placeholders filled in.
     fn say(&self, said: Said, given: &[&str]) -> String {
         said.with(self.language, given)
     }
 
-    /// Returns what the text is, as the first comment.
+    /// Returns the first comment, which says what the output is for.
     fn heading(&self, place: Said) -> String {
         let title = title(&self.cluster.release, self.language);
         self.say(Said("{}, for {}", "{}，用于 {}"), &[&title, &self.say(place, &[self.name])])
     }
 
-    /// Returns how the text is applied.
+    /// Returns the comment with the apply command.
     fn apply(&self) -> String {
         self.say(Said("Apply: {}", "部署：{}"), &[APPLY])
     }
 
-    /// Returns the name of what belongs to the cluster alone: a key of a `ConfigMap`.
+    /// Returns a ConfigMap key that is unique to the cluster.
     fn key(&self, ending: &str) -> String {
         format!("rmq-{}.{}.{ending}", self.cluster.release.namespace, self.cluster.release.name)
     }
 
-    /// Returns the arguments that name the cluster; the values are where the user has them.
+    /// Returns the `rmq` arguments that identify the cluster. `values.yaml` stands for the user's file.
     fn arguments(&self) -> String {
         let release = &self.cluster.release;
         format!("{} -n {} -f values.yaml", release.name, release.namespace)
     }
 }
 
-/// What is printed for a distribution.
+/// The DNS configuration for a distribution.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Printed {
-    /// What is applied or written into a file, comments first.
+    /// The text to apply or save, starting with comments.
     pub text: String,
-    /// Comments on a text that can hold none.
+    /// The comments, if the format of `text` does not allow any.
     pub beside: String,
 }
 
 impl Printed {
-    /// Puts comments above a text.
+    /// Prepends comments to `body`.
     fn under(comments: &[String], body: &str) -> Self {
         Self { text: commented(comments) + body, beside: String::new() }
     }

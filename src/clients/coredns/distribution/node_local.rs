@@ -1,4 +1,4 @@
-//! What `NodeLocal` `DNSCache` needs beside CoreDNS.
+//! The additional configuration for `NodeLocal DNSCache`.
 
 use super::{NodeLocal, Order, stock};
 use crate::clients::coredns::PORT;
@@ -22,7 +22,7 @@ const PUT: Said = Said(
 );
 
 impl Order<'_> {
-    /// Returns comments on the `NodeLocal` `DNSCache` that the manifest of Kubernetes installs, if there is one.
+    /// Returns instructions for the upstream `NodeLocal DNSCache` manifest, if the cluster uses the cache.
     pub(super) fn node_local(&self) -> Result<Vec<String>, Diagnostics> {
         if !self.has_node_local {
             return Ok(Vec::new());
@@ -30,7 +30,7 @@ impl Order<'_> {
         if let NodeLocal::AsksCoreDns(source) = self.node_local {
             return Ok(vec![String::new(), self.say(NOTHING, &[source.text(self.language)])]);
         }
-        // NodeLocal DNSCache replaces these words by the addresses that it listens on, and by that of CoreDNS.
+        // NodeLocal DNSCache replaces these placeholders with its listen addresses and the address of CoreDNS.
         let lines = forwarding(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
         let mut comments = vec![String::new(), self.say(ASK, &[&self.cluster.cluster_domain])];
         comments.extend(stock::edit(self, "node-local-dns", " --nodelocaldns"));
@@ -40,7 +40,7 @@ impl Order<'_> {
     }
 }
 
-/// Returns what makes kubespray and `KubeKey` ask a server for the names.
+/// Returns the external zones setting that makes kubespray and `KubeKey` forward the names to `server`.
 pub(super) fn asked(cluster: &Access, server: &str, port: &str) -> Result<Value, Diagnostics> {
     let zones = list(zones(cluster)?.into_iter().map(|zone| Value::from(zone + port)));
     let servers = list([Value::from(server)]);

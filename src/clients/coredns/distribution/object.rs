@@ -1,9 +1,9 @@
-//! Objects of Kubernetes, written by the writer of all YAML here.
+//! Helpers that build Kubernetes objects as YAML.
 
 use crate::yaml::{Node, Value, write};
 pub(super) use crate::yaml::{list, mapping};
 
-/// Returns lines as one text.
+/// Joins lines into one string value.
 pub(super) fn lines(lines: &[String]) -> Value {
     lines.iter().flat_map(|line| [line, "\n"]).collect::<String>().into()
 }
@@ -12,13 +12,13 @@ pub(super) fn document(value: Value) -> String {
     write::document(&Node::generated(value))
 }
 
-/// Returns an object with one more field.
+/// Returns an object with one field in addition to its type and metadata.
 pub(super) fn object(api_version: &str, kind: &str, (namespace, name): (&str, &str), field: (&str, Value)) -> Value {
     let metadata = mapping([("name", name.into()), ("namespace", namespace.into())]);
     mapping([("apiVersion", api_version.into()), ("kind", kind.into()), ("metadata", metadata), field])
 }
 
-/// Returns a `ConfigMap` of kube-system with one key.
+/// Returns a ConfigMap in kube-system with one key.
 pub(super) fn config_map(name: &str, key: &str, text: Value) -> Value {
     let data = mapping([(key, text)]);
     object("v1", "ConfigMap", ("kube-system", name), ("data", data))

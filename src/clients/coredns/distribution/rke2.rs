@@ -17,7 +17,7 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     print,
 };
 
-/// A folder of its own, beside that of the Corefile.
+/// The mount path of the extra server blocks, separate from the directory of the Corefile.
 const FOLDER: &str = "/etc/coredns-custom";
 
 const ADD: Said = Said(
@@ -60,7 +60,7 @@ fn print(order: &Order<'_>) -> Result<Printed, Diagnostics> {
     Ok(Printed::under(&comments, &(document(config) + &body)))
 }
 
-/// Returns the values by which the Corefile imports server blocks of a ConfigMap.
+/// Returns the chart values that make the Corefile import server blocks from a ConfigMap.
 fn imports() -> [(&'static str, Value); 3] {
     let import = mapping([("parameters", Value::from(format!("{FOLDER}/*.server")))]);
     let source = mapping([("name", Value::from("coredns-custom")), ("optional", Value::Bool(true))]);
@@ -74,7 +74,7 @@ fn imports() -> [(&'static str, Value); 3] {
     ]
 }
 
-/// Returns the server block of the chart with the plugins of the strategy in it.
+/// Returns the chart's default server block, with the strategy's plugins added.
 fn server(order: &Order<'_>) -> Result<Value, Diagnostics> {
     let kubernetes = format!("{} in-addr.arpa ip6.arpa", order.cluster.cluster_domain);
     let plugin = |name: &str, parameters: &str, block: &str| {

@@ -9,7 +9,7 @@ use crate::diagnostic::source::Sources;
 use crate::i18n::Said;
 use crate::yaml::{Node, Value, mapping, write};
 
-/// kubeadm: its Corefile imports nothing.
+/// kubeadm, whose Corefile imports nothing.
 pub(super) const KUBEADM: Distribution = Distribution {
     word: "kubeadm",
     title: "kubeadm",
@@ -19,7 +19,7 @@ pub(super) const KUBEADM: Distribution = Distribution {
     print: |order| print(order, KUBEADM_COREFILE),
 };
 
-/// sealos: it runs kubeadm.
+/// sealos, which uses kubeadm.
 pub(super) const SEALOS: Distribution = Distribution { word: "sealos", title: "sealos", ..KUBEADM };
 
 /// Tencent Kubernetes Engine.
@@ -35,7 +35,7 @@ pub(super) const TKE: Distribution = Distribution {
     print: |order| print(order, TKE_COREFILE),
 };
 
-/// Amazon EKS: the add-on `coredns` has a configuration, in which the Corefile is one text.
+/// Amazon EKS. The configuration of the `coredns` add-on contains the whole Corefile as one string.
 pub(super) const EKS: Distribution = Distribution {
     word: "eks",
     title: "EKS",
@@ -45,7 +45,7 @@ pub(super) const EKS: Distribution = Distribution {
     print: print_add_on,
 };
 
-/// What kubeadm 1.33 installs.
+/// The default Corefile of kubeadm 1.33.
 const KUBEADM_COREFILE: &str = "\
 .:53 {
     errors
@@ -72,7 +72,7 @@ const KUBEADM_COREFILE: &str = "\
 }
 ";
 
-/// What TKE documents as its default.
+/// The default Corefile according to TKE's documentation.
 const TKE_COREFILE: &str = "\
 .:53 {
     template ANY HINFO . {
@@ -97,7 +97,7 @@ const TKE_COREFILE: &str = "\
 }
 ";
 
-/// What the add-on of EKS installs.
+/// The default Corefile of the EKS add-on.
 const EKS_COREFILE: &str = "\
 .:53 {
     errors
@@ -118,10 +118,10 @@ const EKS_COREFILE: &str = "\
 }
 ";
 
-/// The place of the cluster domain in a Corefile above.
+/// The placeholder for the cluster domain in the Corefiles above.
 const DOMAIN: &str = "CLUSTER_DOMAIN";
 
-/// Returns a Corefile with the names in it, as `rmq coredns merge` would leave it.
+/// Returns a default Corefile with the names added, as `rmq coredns merge` would add them.
 fn corefile(order: &Order<'_>, stock: &str) -> Result<String, Diagnostics> {
     let stock = stock.replace(DOMAIN, &order.cluster.cluster_domain);
     let places = Places::whole(Sources::new().add(order.name, stock.as_str()));
@@ -141,7 +141,7 @@ const REPLACE: Said = Said(
      kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
 );
 
-/// Prints how the live Corefile is edited, and the one that is installed as it is with the names in it.
+/// Returns the commands that edit the live Corefile, and the default Corefile with the names added.
 fn print(order: &Order<'_>, stock: &str) -> Result<Printed, Diagnostics> {
     let mut comments = vec![order.heading(CORE_DNS), order.say(EDIT, &[])];
     comments.extend(edit(order, "coredns", ""));
@@ -174,7 +174,7 @@ const ADD_ON: Said = Said(
      没有使用该插件，或要保留对 ConfigMap 的修改（--resolve-conflicts PRESERVE）时：",
 );
 
-/// JSON has no comments, so they go beside it.
+/// Returns the configuration of the EKS add-on. JSON has no comments, so they are returned separately.
 fn print_add_on(order: &Order<'_>) -> Result<Printed, Diagnostics> {
     let corefile = corefile(order, EKS_COREFILE)?;
     let place = Said("the {} add-on coredns", "{} 插件（add-on）coredns");

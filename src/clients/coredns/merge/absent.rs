@@ -1,4 +1,4 @@
-//! What is said of a text that holds no Corefile, by what it holds instead.
+//! Diagnostics for input that contains no Corefile. They describe what it contains instead.
 
 use super::places::Places;
 use crate::clients::coredns::plugins;
@@ -9,10 +9,10 @@ use crate::yaml::Node;
 
 const WANTED: &str = "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
 
-/// So many characters of a line are named.
+/// The maximum number of characters to quote from a line.
 const MOST_SHOWN: usize = 40;
 
-/// Objects of the cluster DNS that hold no Corefile, and what to do instead.
+/// Cluster DNS objects that contain no Corefile, each with the help text.
 const OTHERS: [(&str, &str); 2] = [
     (
         "coredns-custom",
@@ -21,11 +21,11 @@ const OTHERS: [(&str, &str); 2] = [
     ("kube-dns", "it takes no names; `external.advertise: address` needs none"),
 ];
 
-/// Returns the error for a stream of manifests without a Corefile.
+/// Returns the error for manifests that contain no Corefile.
 ///
 /// # Errors
 ///
-/// RMQ001 for a stream that cannot be read.
+/// RMQ001 if the manifests cannot be parsed.
 pub(super) fn in_stream(source: SourceId, given: &str) -> Result<Diagnostic, Diagnostics> {
     let start = Location { source, span: Span::new(0, 0) };
     let (mut seen, mut place, mut help) = (Vec::new(), Some(start), WANTED);
@@ -45,8 +45,8 @@ pub(super) fn in_stream(source: SourceId, given: &str) -> Result<Diagnostic, Dia
     Ok(Diagnostic::error(code::NO_COREFILE, message).at(place).help(help))
 }
 
-/// Returns the error for a text that was no Corefile in the first place: no server block begins it, and no line or block
-/// begins with a plugin.
+/// Returns an error if the text is not a Corefile at all: it does not start with a server block, and no line or block
+/// starts with a plugin name.
 pub(super) fn in_text(text: &str, places: &Places) -> Option<Diagnostic> {
     let is_passed = |line: &&str| line.trim().is_empty() || line.starts_with('#');
     let start = text.split_inclusive('\n').take_while(is_passed).map(str::len).sum();
@@ -66,7 +66,7 @@ pub(super) fn in_text(text: &str, places: &Places) -> Option<Diagnostic> {
     Some(places.at(Span::new(start, start + line.len()), error))
 }
 
-/// Returns what an object is; of a `ConfigMap` also its keys.
+/// Describes an object by its identity and, for a ConfigMap, its keys.
 fn described(identity: &Identity, node: &Node) -> String {
     let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
     let keys: Vec<&str> =
@@ -74,7 +74,7 @@ fn described(identity: &Identity, node: &Node) -> String {
     if keys.is_empty() { identity.to_string() } else { format!("{identity} with {}", keys.join(", ")) }
 }
 
-/// Returns the first few of several, and how many more there are.
+/// Lists the first few items, and the number of remaining ones.
 pub(super) fn list(all: &[String]) -> String {
     const MOST: usize = 5;
     let shown = all.get(..MOST.min(all.len())).unwrap_or_default().join("; ");

@@ -1,4 +1,4 @@
-//! Lines of others that already resolve one of our names.
+//! Finds existing Corefile lines that already resolve one of the cluster's names.
 
 use std::net::IpAddr;
 
@@ -9,7 +9,7 @@ use crate::clients::coredns::corefile::{Directive, ServerBlock};
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// Returns an error for each line that leads a name elsewhere, and an info for each that leads it to the same.
+/// Returns an error for each line that resolves a name differently, and an info for each redundant line.
 pub(super) fn check(block: &ServerBlock, places: &Places, records: &[Record]) -> Diagnostics {
     let mut found = Diagnostics::new();
     for directive in block.directives_of("hosts") {
@@ -43,7 +43,7 @@ fn conflict(places: &Places, span: Span, record: &Record, to: &str, is_same: boo
     places.at(span, error.help("take the line out, or give the cluster another name or `external.domain`"))
 }
 
-/// Returns the name that a rule rewrites exactly, what it becomes, and where the name stands.
+/// Returns the source name, the target name and the span of the source name for an exact `rewrite` rule.
 fn rewritten(directive: &Directive) -> Option<(String, String, Span)> {
     let mut words = directive.tokens.iter().skip_while(|token| token.text != "name").skip(1);
     let mut from = words.next()?;

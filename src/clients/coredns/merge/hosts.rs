@@ -1,31 +1,31 @@
-//! The `hosts` directive, read as its plugin reads it.
+//! Parses the `hosts` directive as the CoreDNS plugin does.
 
 use std::net::IpAddr;
 
 use crate::clients::coredns::corefile::{Directive, Token};
 use crate::diagnostic::source::Span;
 
-/// What the plugin is told.
+/// The configuration of the `hosts` plugin.
 #[derive(Debug, Default)]
 pub(super) struct Hosts<'a> {
-    /// The file that it reads beside the lines; without one it is /etc/hosts of the Pod.
+    /// The hosts file to read in addition to the inline entries. Defaults to the Pod's /etc/hosts.
     pub(super) file: Option<&'a Token>,
-    /// The zones that it answers; without any those of the server block.
+    /// The zones to serve. Defaults to those of the server block.
     pub(super) zones: Vec<&'a Token>,
-    /// Its `{` and `}`.
+    /// The opening and closing braces.
     pub(super) braces: Option<(&'a Token, &'a Token)>,
-    /// What is inside, line by line.
+    /// The lines inside the braces.
     pub(super) entries: Vec<Entry<'a>>,
 }
 
-/// A line inside of the braces.
+/// A line inside the braces.
 #[derive(Debug)]
 pub(super) struct Entry<'a> {
     pub(super) first: &'a Token,
     rest: Vec<&'a Token>,
 }
 
-/// A layout that the plugin reads differently than a person would: a message, and the way out.
+/// The message and help for a layout that the plugin parses differently than a reader would expect.
 pub(super) type Oddity = (&'static str, &'static str);
 
 pub(super) const BRACE: Oddity = (
@@ -39,11 +39,11 @@ const BEHIND: Oddity = ("CoreDNS takes nothing behind the `}` of `hosts`", "begi
 const OPTIONS: [&str; 5] = ["ttl", "no_reverse", "reload", "fallthrough", "fallthrough_unsupported"];
 
 impl<'a> Hosts<'a> {
-    /// Reads a directive.
+    /// Parses a directive.
     ///
     /// # Errors
     ///
-    /// The place of what is read otherwise than it looks.
+    /// The span and description of a misleading layout.
     pub(super) fn read(directive: &'a Directive) -> Result<Self, (Span, Oddity)> {
         let mut words = directive.tokens.iter();
         let Some(mut last) = words.next() else { return Ok(Self::default()) };
@@ -87,18 +87,18 @@ impl<'a> Hosts<'a> {
         }
     }
 
-    /// Returns true when there is this option.
+    /// Returns true if the block has this option.
     pub(super) fn has(&self, option: &str) -> bool {
         self.entries.iter().any(|entry| entry.first.text == option)
     }
 
-    /// Returns the lines that the plugin drops, as they do not begin with an address.
+    /// Returns the first token of each line that the plugin ignores because it does not start with an IP address.
     pub(super) fn dropped(&self) -> impl Iterator<Item = &Token> {
         let lines = self.entries.iter().filter(|entry| !entry.is_option() && entry.address().is_none());
         lines.map(|entry| entry.first).filter(|first| !first.has_variable)
     }
 
-    /// Returns each name with the address on its line, and where it stands.
+    /// Returns each host name with its IP address and span.
     pub(super) fn names(&self) -> impl Iterator<Item = (String, IpAddr, Span)> {
         self.entries.iter().filter(|entry| !entry.is_option()).flat_map(Entry::names)
     }
@@ -109,7 +109,7 @@ impl Entry<'_> {
         OPTIONS.contains(&self.first.text.as_str())
     }
 
-    /// Returns the words of the line; one in quotes may be several.
+    /// Returns the whitespace-separated fields of the line. A quoted token may contain several.
     fn words(&self) -> impl Iterator<Item = (&str, Span)> {
         let tokens = std::iter::once(self.first).chain(self.rest.iter().copied());
         tokens.flat_map(|token| token.text.split_whitespace().map(|word| (word, token.span)))
@@ -119,7 +119,7 @@ impl Entry<'_> {
         self.words().next().and_then(|(word, _)| word.split('%').next()?.parse().ok())
     }
 
-    /// Returns the names of the line; none when it does not begin with an address, for then the plugin drops it.
+    /// Returns the host names of the line. The plugin ignores a line that does not start with an IP address.
     fn names(&self) -> Vec<(String, IpAddr, Span)> {
         let Some(address) = self.address() else { return Vec::new() };
         self.words().skip(1).map(|(word, span)| (super::qualified(word), address, span)).collect()

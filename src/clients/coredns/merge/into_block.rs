@@ -1,4 +1,4 @@
-//! Lines of a server block, and server blocks.
+//! Plans the insertion of `rewrite` directives and of new server blocks.
 
 use super::proof::Wanted;
 use super::{Base, Plan, Strategy, stretch};
@@ -6,7 +6,7 @@ use crate::clients::coredns::corefile::{Corefile, Directive, ImportPlace, Key, S
 use crate::clients::coredns::snippet::{forwarding, snippet};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// Plans `rewrite` lines, before those that are there: the first rule that fits ends the search.
+/// Plans `rewrite` lines. They precede existing ones, because the first matching rule wins.
 pub(super) fn rewrite<'a>(base: &Base<'a>) -> Result<Plan<'a>, Diagnostics> {
     if base.target.block.directives_of("kubernetes").next().is_none() {
         let message =
@@ -25,7 +25,7 @@ pub(super) fn rewrite<'a>(base: &Base<'a>) -> Result<Plan<'a>, Diagnostics> {
     Ok(Plan { lines: base.markers.around(&lines, &indent, base.line_end), at, wanted })
 }
 
-/// Plans a server block that answers the names.
+/// Plans a server block that resolves the names.
 pub(super) fn zone<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Plan<'a>, Diagnostics> {
     let (mut lines, bind) = (snippet(base.cluster, Strategy::Zone, base.port())?.lines, bind(base));
     if !bind.is_empty()
@@ -36,7 +36,7 @@ pub(super) fn zone<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Plan<
     server_block(base, &lines, found)
 }
 
-/// Plans a server block that asks CoreDNS for the names, as the one for the cluster domain does.
+/// Plans a server block that forwards the names to CoreDNS, like the block for the cluster domain.
 pub(super) fn forward<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Plan<'a>, Diagnostics> {
     let domain = super::qualified(&base.cluster.cluster_domain);
     let is_of_cluster =
@@ -79,7 +79,7 @@ fn server_block<'a>(base: &Base<'a>, lines: &[String], found: &mut Diagnostics) 
     Ok(Plan { lines, at: base.text.len(), wanted: Wanted::Block })
 }
 
-/// CoreDNS does not start with two server blocks for one zone and port.
+/// Rejects a second server block for the same zone and port, with which CoreDNS does not start.
 fn refuse_same(base: &Base<'_>, own: &[&Key]) -> Result<(), Diagnostics> {
     let is_same = |key: &&Key| {
         own.iter().any(|own| own.zone == key.zone && own.port == key.port && own.transport == key.transport)
@@ -90,17 +90,17 @@ fn refuse_same(base: &Base<'_>, own: &[&Key]) -> Result<(), Diagnostics> {
     Err(base.places.error(same.token.span, code::STRATEGY_UNFIT, message, help))
 }
 
-/// Returns where the server block listens that answers everything else; a new one must listen there too.
+/// Returns the `bind` addresses of the target server block. A new block must listen on the same ones.
 fn bind(base: &Base<'_>) -> String {
     base.target.block.directives_of("bind").flat_map(arguments).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the words behind the name of a directive, up to its block.
+/// Returns the arguments of a directive, up to its opening brace.
 fn arguments(directive: &Directive) -> Vec<String> {
     directive.tokens.iter().skip(1).map(|token| token.text.clone()).take_while(|word| word != "{").collect()
 }
 
-/// Returns where a new directive goes in the server block, last of all, with its indentation.
+/// Returns the offset and indentation for appending a directive to the target server block.
 pub(super) fn end(base: &Base<'_>) -> Result<(usize, String), Diagnostics> {
     let block = base.target.block;
     let firsts = block.directives.iter().filter_map(|directive| directive.tokens.first());

@@ -1,4 +1,4 @@
-//! Lines of the `hosts` plugin: in the block that is there, or in a new one.
+//! Plans the insertion of `hosts` entries, into the existing block or a new one.
 
 use super::hosts::{self, Hosts, Oddity};
 use super::proof::Wanted;
@@ -9,7 +9,7 @@ use crate::clients::coredns::snippet;
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// The file that the plugin reads anyway: it holds the names of the Pod of CoreDNS.
+/// The plugin's default file, which has only the names of the CoreDNS Pod.
 const DEFAULT_FILE: &str = "/etc/hosts";
 const OTHER_WAYS: &str = "use `--strategy zone` or `--strategy rewrite`";
 
@@ -32,7 +32,7 @@ pub(super) fn plan<'a>(base: &Base<'a>, found: &mut Diagnostics) -> Result<Plan<
     }
 }
 
-/// Returns a block for the lines.
+/// Returns a new `hosts` block that contains the lines.
 fn own_block(base: &Base<'_>, lines: &[String], indent: &str) -> String {
     let step = if indent.is_empty() { "    " } else { indent };
     let inner = format!("{indent}{step}");
@@ -45,7 +45,7 @@ fn own_block(base: &Base<'_>, lines: &[String], indent: &str) -> String {
         + &line(indent, end)
 }
 
-/// Returns where in a `hosts` block lines go, with their indentation.
+/// Returns the offset and indentation for new entries in an existing `hosts` block.
 fn place(base: &Base<'_>, directive: &Directive, found: &mut Diagnostics) -> Result<(usize, String), Diagnostics> {
     let start = directive.span();
     if directive.tokens.iter().any(|token| token.is_imported) {
@@ -97,7 +97,7 @@ fn warnings(base: &Base<'_>, hosts: &Hosts<'_>, start: Span) -> Diagnostics {
     found
 }
 
-/// A name outside of the zones of the plugin is dropped without a word.
+/// Rejects a name outside the plugin's zones, which the plugin would silently ignore.
 fn refuse_zones(base: &Base<'_>, hosts: &Hosts<'_>) -> Result<(), Diagnostics> {
     let Some(first) = hosts.zones.first() else { return Ok(()) };
     let zones: Vec<Zone> = hosts.zones.iter().map(|zone| Zone::Domain(qualified(&zone.text))).collect();

@@ -1,4 +1,4 @@
-//! The Corefile in a stream of manifests.
+//! Finds and replaces the Corefile in Kubernetes manifests.
 
 use std::fmt;
 
@@ -10,21 +10,21 @@ use crate::k8s::documents::{self, Document, Identity};
 use crate::yaml::edit::{self, Change};
 use crate::yaml::{FieldPath, Node, Value};
 
-/// The key of a `ConfigMap` under which CoreDNS finds its Corefile.
+/// The ConfigMap key that holds the Corefile.
 const KEY: &str = "Corefile";
 const NAMESPACE: &str = "kube-system";
 const NAME: &str = "coredns";
 
-/// Fields that the API server writes. In a file they stop a later `kubectl apply`; annotations stay, for
-/// `kubectl replace` would take them from the object.
+/// Metadata that the API server sets, which would make a later `kubectl apply` of the file fail. Annotations are kept,
+/// because `kubectl replace` would otherwise remove them from the object.
 const OF_SERVER: [&str; 6] = ["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"];
 
-/// A Corefile as it was given: alone, or in a `ConfigMap` of a stream.
+/// The input Corefile: plain text, or a ConfigMap in a multi-document YAML file.
 #[derive(Clone, Debug)]
 pub struct Live<'a> {
     /// The Corefile.
     pub corefile: String,
-    /// Where its bytes stand in the text that was given.
+    /// Maps offsets in the Corefile to locations in the input.
     pub places: Places,
     given: &'a str,
     holder: Option<Holder<'a>>,
@@ -34,7 +34,7 @@ pub struct Live<'a> {
 struct Holder<'a> {
     document: Document<'a>,
     tree: Node,
-    /// Where the `ConfigMap` stands in the document.
+    /// The path of the ConfigMap in the document.
     path: FieldPath,
 }
 
@@ -42,7 +42,7 @@ struct Holder<'a> {
 ///
 /// # Diagnostics
 ///
-/// RMQ032 for a stream with none or with several, RMQ001 for one that cannot be read.
+/// RMQ032 if the manifests have no Corefile or several; RMQ001 if they cannot be parsed.
 pub fn live(source: SourceId, given: &str) -> Result<Live<'_>, Diagnostics> {
     if !is_manifest(source, given) {
         return Ok(Live { corefile: given.to_owned(), places: Places::whole(source), given, holder: None });
@@ -65,7 +65,7 @@ pub fn live(source: SourceId, given: &str) -> Result<Live<'_>, Diagnostics> {
     if holders.is_empty() { Err(absent::in_stream(source, given)?.into()) } else { chosen(holders) }
 }
 
-/// A text is a manifest when its first document reads as an object, or has the keys of one at the start of lines.
+/// Returns true if a document parses as a Kubernetes object, or a line starts with `apiVersion:` or `kind:`.
 fn is_manifest(source: SourceId, given: &str) -> bool {
     let keys = ["apiVersion:", "kind:", "\"apiVersion\"", "\"kind\"", "items:"];
     if !given.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{')) {
@@ -74,7 +74,7 @@ fn is_manifest(source: SourceId, given: &str) -> bool {
     let documents = documents::split(source, given).unwrap_or_default();
     let is_object =
         |node: &Node| node.get("kind").is_some() || node.get("apiVersion").is_some() || node.get("items").is_some();
-    // A manifest that cannot be read must not be taken for a Corefile.
+    // A malformed manifest must not be mistaken for a Corefile.
     let starts_so = || given.lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
     documents.iter().any(|document| document.read().is_ok_and(|node| is_object(&node))) || starts_so()
 }
@@ -95,16 +95,16 @@ fn chosen(mut holders: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostic
 }
 
 impl Live<'_> {
-    /// Returns true when the Corefile stands in quotes, its lines on one.
+    /// Returns true if the Corefile is a quoted string rather than a block scalar.
     pub fn is_quoted(&self) -> bool {
         self.places.is_quoted()
     }
 
-    /// Returns the given text with another Corefile in it, and without what only the API server writes.
+    /// Returns the input with the Corefile replaced, and without the metadata that the API server sets.
     ///
     /// # Diagnostics
     ///
-    /// RMQ032 when it cannot be changed where it stands.
+    /// RMQ032 if the Corefile cannot be edited in place.
     pub fn with(&self, corefile: &str) -> Result<String, Diagnostics> {
         let Some(Holder { document, tree, path }) = &self.holder else { return Ok(corefile.to_owned()) };
         let metadata = path.clone().key("metadata");
@@ -122,14 +122,14 @@ impl Live<'_> {
         Ok(edit::apply(self.given, &written.into_edits()))
     }
 
-    /// Returns a warning where somebody else restores the `ConfigMap`.
+    /// Returns a warning if another controller or tool would revert changes to the ConfigMap.
     pub fn managed(&self) -> Option<Diagnostic> {
         let Holder { tree, path, .. } = self.holder.as_ref()?;
         owner::look(tree.at(path)?)
     }
 }
 
-/// Nothing but the Corefile may change, so a document is not written anew for it.
+/// Returns the error for a failed in-place edit. Only the Corefile may change, so the document is never reserialized.
 fn unwritten(document: &Document<'_>, why: &dyn fmt::Display) -> Diagnostics {
     let message = say!("the Corefile cannot be changed where it stands: {}", why);
     let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";

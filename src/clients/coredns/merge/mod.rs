@@ -1,7 +1,7 @@
-//! The lines of a cluster in a Corefile that others wrote: put in, kept up to date, taken out.
+//! Adds, updates or removes a cluster's managed block in an existing Corefile.
 //!
-//! **Invariant:** outside of our lines no byte changes, and nothing is returned before it was read again: our lines
-//! where CoreDNS takes them, everything else as it was.
+//! **Invariant:** no byte outside the managed block changes. Every merge result is parsed again, to verify that CoreDNS
+//! reads the new lines as intended and everything else as before.
 
 mod absent;
 mod conflicts;
@@ -30,32 +30,32 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, say};
 use proof::Wanted;
 use target::AskedBlock;
 
-/// What is done with the lines of a cluster.
+/// The operation on a cluster's managed block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Job {
-    /// They are put in, or brought up to date.
+    /// Adds or updates the block.
     Put(Strategy),
-    /// They are put into the Corefile of `NodeLocal` `DNSCache`, which then asks CoreDNS for the names.
+    /// Adds a block to the Corefile of `NodeLocal DNSCache` that forwards the names to CoreDNS.
     AskCoreDns,
-    /// They are taken out.
+    /// Removes the block.
     Remove,
 }
 
-/// The errors that a text gives which is not a Corefile at all.
+/// The codes that result from input that is not a Corefile at all.
 const UNREAD: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
 
-/// So many unknown words are named.
+/// The maximum number of unknown plugins and options to report.
 const MOST_WORDS: usize = 20;
 
-/// What a `ConfigMap` may hold.
+/// The size limit of a ConfigMap.
 const MOST_BYTES: usize = 1 << 20;
 
-/// Returns a Corefile with the lines of a cluster, or without them.
+/// Returns the Corefile with a cluster's managed block added, updated or removed.
 ///
 /// # Diagnostics
 ///
-/// RMQ023 for more than a `ConfigMap` holds, RMQ029 for a cluster without names, RMQ031 for a Corefile that CoreDNS does
-/// not load, RMQ032 for a text that is none, RMQ033 to RMQ038 for what would break.
+/// RMQ023 if it exceeds the size of a ConfigMap, RMQ029 if the cluster advertises no names, RMQ031 if CoreDNS cannot
+/// load the Corefile, RMQ032 if the text is not a Corefile, RMQ033 to RMQ038 if the merge would break something.
 pub fn merge(cluster: &Access, text: &str, places: &Places, job: Job, port: Option<u16>) -> Report<String> {
     let mut found = Diagnostics::new();
     let merged = merged(cluster, text, places, job, port, &mut found);
@@ -124,7 +124,7 @@ fn merged(
     plan.made(&base, kept).ok_or_else(|| not_read_back(&base))
 }
 
-/// A Corefile without our lines.
+/// The inputs of a merge. `corefile` and `text` exclude the cluster's managed block.
 struct Base<'a> {
     cluster: &'a Access,
     corefile: &'a Corefile,
@@ -137,13 +137,13 @@ struct Base<'a> {
 }
 
 impl Base<'_> {
-    /// Returns the port of the server block that answers the names.
+    /// Returns the port of the target server block.
     fn port(&self) -> u16 {
         self.target.port.parse().unwrap_or(PORT)
     }
 }
 
-/// Lines, where they go, and what CoreDNS must then read.
+/// The lines to insert, their offset, and the expected result.
 struct Plan<'a> {
     lines: String,
     at: usize,
@@ -151,7 +151,7 @@ struct Plan<'a> {
 }
 
 impl Plan<'_> {
-    /// Puts the lines where they stood before, if they are right there, else where they belong.
+    /// Inserts the lines at their previous offset if they are valid there, or else at the planned offset.
     fn made(&self, base: &Base<'_>, kept: Option<usize>) -> Option<String> {
         let places = kept.into_iter().chain([self.at]).filter(|at| stretch::owner(base.text, *at).is_none());
         let mut made = places.filter_map(|at| stretch::put(base.text, at, &self.lines, base.line_end));
@@ -167,17 +167,17 @@ impl Plan<'_> {
     }
 }
 
-/// Returns a name in lower case with the dot at its end.
+/// Returns a name in lower case with a trailing dot.
 fn qualified(name: &str) -> String {
     with_dot(name).to_ascii_lowercase()
 }
 
-/// Returns a name as people write it.
+/// Returns a name without the trailing dot, for diagnostics.
 fn shown(name: &str) -> &str {
     name.strip_suffix('.').filter(|name| !name.is_empty()).unwrap_or(name)
 }
 
-/// Reads a Corefile; a word that is no name of a plugin is refused, as no CoreDNS has it.
+/// Parses a Corefile, and rejects a directive whose name no plugin could have.
 fn read(text: &str, places: &Places) -> Result<Corefile, Diagnostics> {
     let corefile = Corefile::parse(text).map_err(|fault| unread(places, fault))?;
     if let Some(fault) = corefile.blocks.iter().find_map(ServerBlock::comment) {
@@ -190,7 +190,7 @@ fn read(text: &str, places: &Places) -> Result<Corefile, Diagnostics> {
     }
 }
 
-/// Returns findings on words that stop CoreDNS, unless it was built with plugins of others.
+/// Reports unknown plugins and options. CoreDNS fails to start with them, unless it is a custom build.
 fn unknown(corefile: &Corefile, places: &Places) -> Diagnostics {
     let directives = corefile.blocks.iter().flat_map(|block| &block.directives);
     let found = directives.flat_map(|directive| {
@@ -237,10 +237,10 @@ fn broken(places: &Places, span: Span) -> Diagnostics {
     places.error(span, code::BROKEN_MARKERS, message, help)
 }
 
-/// The file with which k3s runs its CoreDNS.
+/// The hosts file that identifies the Corefile of k3s.
 const K3S_HOSTS: &str = "/etc/coredns/NodeHosts";
 
-/// Warns of a Corefile that its distribution writes anew.
+/// Warns about the Corefile of k3s, which k3s regenerates.
 fn managed(base: &Base<'_>) -> Option<Diagnostic> {
     let mut words = base.target.block.directives_of("hosts").flat_map(|hosts| &hosts.tokens);
     let file = words.find(|token| token.text == K3S_HOSTS)?;

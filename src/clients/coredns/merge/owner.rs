@@ -1,13 +1,13 @@
-//! Who else writes the `ConfigMap` of a Corefile, by the labels and annotations that they leave on it.
+//! Detects the tool that manages a Corefile's ConfigMap, from its labels and annotations.
 //!
-//! Sources of the facts stand in tests/data/coredns/README.md.
+//! tests/data/coredns/README.md lists the sources.
 
 use crate::diagnostic::{Diagnostic, code, say};
 use crate::yaml::Node;
 
 const GIT: &str = "commit the printed ConfigMap to the repository from which it comes";
 
-/// A label or annotation, what its value begins with, who restores the object, and the way that lasts.
+/// Each row has a label or annotation, a prefix of its value, the managing tool, and how to make a change persist.
 const OWNERS: [(&str, &str, &str, &str); 7] = [
     (
         "eks.amazonaws.com/component",
@@ -38,7 +38,7 @@ const OWNERS: [(&str, &str, &str, &str); 7] = [
     ("kustomize.toolkit.fluxcd.io/name", "", "Flux", GIT),
 ];
 
-/// Warns of an object that somebody else restores.
+/// Warns if another tool would revert changes to the object.
 pub(super) fn look(object: &Node) -> Option<Diagnostic> {
     let metadata = object.get("metadata")?;
     let value = |key: &str| ["labels", "annotations"].iter().find_map(|part| metadata.get(part)?.get(key));

@@ -1,4 +1,4 @@
-//! Where the bytes of a Corefile stand in the text that was given.
+//! Maps spans in a Corefile to locations in the input.
 
 use std::ops::Range;
 
@@ -10,7 +10,7 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Sentence, say};
 pub struct Places {
     source: SourceId,
     form: Form,
-    /// The bytes that were taken out of the Corefile.
+    /// The byte range that was removed from the Corefile.
     gap: Range<usize>,
 }
 
@@ -18,19 +18,19 @@ pub struct Places {
 enum Form {
     /// The text is the Corefile.
     Whole,
-    /// The lines of a YAML block: where each starts in the Corefile, and in the text.
+    /// A YAML block scalar, with the start offset of each line in the Corefile and in the input.
     Lines(Vec<(usize, usize)>),
-    /// A string in quotes, with the starts of the lines of the Corefile.
+    /// A quoted string, with the start offset of each line in the Corefile.
     Quoted(Span, Vec<usize>),
 }
 
 impl Places {
-    /// Returns the places of a text that is a Corefile.
+    /// Returns the source map for an input that is a plain Corefile.
     pub fn whole(source: SourceId) -> Self {
         Self { source, form: Form::Whole, gap: 0..0 }
     }
 
-    /// Returns the places of a Corefile that is a string of a YAML document: `written` is its form in `stream`.
+    /// Returns the source map for a Corefile in a YAML string. `written` is the span of that string in `stream`.
     pub fn string(source: SourceId, stream: &str, written: Span, corefile: &str) -> Self {
         let quoted = || {
             let starts = corefile.match_indices('\n').map(|(end, _)| end + 1);
@@ -45,12 +45,12 @@ impl Places {
         matches!(self.form, Form::Quoted(..))
     }
 
-    /// Returns the places of the Corefile without these bytes.
+    /// Returns the source map for the Corefile with this byte range removed.
     pub(super) fn without(&self, gap: Option<Range<usize>>) -> Self {
         Self { gap: gap.unwrap_or(0..0), ..self.clone() }
     }
 
-    /// Points a finding at bytes of the Corefile.
+    /// Points a diagnostic at a span of the Corefile.
     pub(super) fn at(&self, span: Span, found: Diagnostic) -> Diagnostic {
         let span = self.given(span);
         let found = found.at(self.location(span));
@@ -63,17 +63,17 @@ impl Places {
         }
     }
 
-    /// Returns an error at bytes of the Corefile.
+    /// Returns an error at a span of the Corefile.
     pub(super) fn error(&self, span: Span, code: Code, message: impl Into<Sentence>, help: &str) -> Diagnostics {
         self.at(span, Diagnostic::error(code, message).help(help)).into()
     }
 
-    /// Points at a second place.
+    /// Adds a secondary label to a diagnostic.
     pub(super) fn label(&self, span: Span, text: impl Into<Sentence>, found: Diagnostic) -> Diagnostic {
         found.label(self.location(self.given(span)), text)
     }
 
-    /// Returns where bytes stood before some were taken out.
+    /// Maps a span back to the Corefile as it was before the range was removed.
     fn given(&self, span: Span) -> Span {
         let moved = |offset: usize| if offset >= self.gap.start { offset + self.gap.len() } else { offset };
         let Range { start, end } = span.range();
@@ -97,7 +97,7 @@ impl Places {
     }
 }
 
-/// Returns where the lines of a `|` block start in the Corefile and in the stream.
+/// Returns the start offsets of the lines of a `|` block scalar, in the Corefile and in the input.
 fn lines(stream: &str, written: Span, corefile: &str) -> Option<Vec<(usize, usize)>> {
     let text = stream.get(written.range())?;
     let (header, body) = text.strip_prefix('|')?.split_once('\n')?;

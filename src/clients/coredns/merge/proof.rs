@@ -1,4 +1,4 @@
-//! What CoreDNS reads in a merged Corefile: our lines where they belong, and everything else as before.
+//! Verifies a merged Corefile: CoreDNS must read the new lines as intended, and everything else as before.
 
 use std::net::IpAddr;
 use std::ops::Range;
@@ -7,17 +7,17 @@ use super::hosts::Hosts;
 use crate::clients::coredns::Record;
 use crate::clients::coredns::corefile::{Corefile, Token};
 
-/// What was to become of our lines.
+/// The expected effect of the inserted lines.
 pub(super) enum Wanted<'a> {
-    /// The names have their addresses by the only `hosts` of the server block with this number.
+    /// The server block with this index has exactly one `hosts` directive, which resolves these records.
     Hosts(usize, &'a [Record]),
-    /// As many directives of the server block with this number are ours.
+    /// The server block with this index (first field) gains this many directives (second field).
     Directives(usize, usize),
-    /// One server block is ours.
+    /// The Corefile gains one server block.
     Block,
 }
 
-/// Returns true when CoreDNS reads our lines in this range as wanted, and all else as it did before.
+/// Returns true if the lines in `inserted` have the expected effect and everything else parses as before.
 pub(super) fn holds(before: &Corefile, text: &str, ours: &Range<usize>, wanted: &Wanted<'_>) -> bool {
     let Ok(after) = Corefile::parse(text) else { return false };
     let is_ours = |token: &Token| ours.contains(&token.span.range().start);
@@ -48,7 +48,7 @@ fn has(hosts: &Hosts<'_>, record: &Record) -> bool {
 
 type Shape = Vec<(Vec<String>, Vec<Vec<String>>)>;
 
-/// Returns the words of all server blocks, without some of them.
+/// Returns the tokens of all server blocks, except the excluded ones.
 fn shape(corefile: &Corefile, is_left_out: impl Fn(&Token) -> bool) -> Shape {
     let words = |tokens: &mut dyn Iterator<Item = &Token>| -> Vec<String> {
         tokens.filter(|token| !is_left_out(token)).map(|token| token.text.clone()).collect()

@@ -1,4 +1,4 @@
-//! Plugins that CoreDNS asks before `hosts`, and that may answer our names instead.
+//! Finds plugins that run before `hosts` and may answer for the cluster's names instead.
 
 use super::places::Places;
 use super::{qualified, shown};
@@ -6,10 +6,10 @@ use crate::clients::coredns::Record;
 use crate::clients::coredns::corefile::{Directive, ServerBlock, Token, Zone};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
-/// Types of queries by which an address is asked.
+/// The query types that ask for an address.
 const TYPES: [&str; 3] = ["ANY", "A", "AAAA"];
 
-/// Warns of the lines of a server block that take one of the names from `hosts`.
+/// Warns about directives that match one of the names before `hosts` sees the query.
 pub(super) fn look(block: &ServerBlock, places: &Places, records: &[Record]) -> Diagnostics {
     let mut found = Diagnostics::new();
     for directive in &block.directives {
@@ -29,7 +29,7 @@ pub(super) fn look(block: &ServerBlock, places: &Places, records: &[Record]) -> 
     found
 }
 
-/// A template for a class, a type and zones; without a zone it is for all of the server block.
+/// Returns true if `template CLASS TYPE [ZONE…]` matches. Without zones, it applies to the whole server block.
 fn template(directive: &Directive, name: &str) -> bool {
     let line = directive.tokens.first().map(|first| first.line);
     let words = directive.tokens.iter().skip(1).take_while(|word| Some(word.line) == line && word.text != "{");
@@ -39,7 +39,7 @@ fn template(directive: &Directive, name: &str) -> bool {
     is_asked && (zones.peek().is_none() || zones.any(|zone| zone.holds(name)))
 }
 
-/// A rule for a part of names; one by a regular expression is not read.
+/// Returns true if a prefix, suffix or substring rule matches. Regular expressions are not evaluated.
 fn rewrite(directive: &Directive, name: &str) -> bool {
     let mut words = directive.tokens.iter().map(|token| token.text.as_str()).skip_while(|word| *word != "name").skip(1);
     let (Some(kind), Some(part)) = (words.next(), words.next()) else { return false };

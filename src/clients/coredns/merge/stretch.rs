@@ -1,30 +1,30 @@
-//! Our lines in a text: where they stand, how they are put in and taken out so that the text is as it was.
+//! Locates and inserts a managed block in a Corefile, such that removing it restores the original text.
 
 use std::ops::Range;
 
 use crate::clients::managed_block::{Markers, with_line_end};
 use crate::diagnostic::source::Span;
 
-/// The first line of a `hosts` block that `rmq` made; it goes when the last marked lines in it go.
+/// The first line of a `hosts` block that `rmq` created. The block is removed with the last managed block in it.
 pub(super) const OWN_HOSTS: &str = "hosts { # made by rmq, and taken out with the last lines of rmq";
-/// The lines of such a block behind the marked ones.
+/// The closing lines of a `hosts` block that `rmq` created.
 pub(super) const OWN_END: [&str; 3] = ["ttl 60", "fallthrough", "}"];
 
-/// How the lines of any cluster begin and end.
+/// The marker prefixes, which are the same for all clusters.
 const BEGIN: &str = "# BEGIN rmq ";
 const END: &str = "# END rmq ";
 
-/// Finds everything that one cluster put into a text.
+/// Returns the byte range of everything that was inserted for one cluster.
 ///
 /// # Errors
 ///
-/// The place of a marker without its partner.
+/// The span of an unmatched marker.
 pub(super) fn find(text: &str, markers: &Markers) -> Result<Option<Range<usize>>, Span> {
     let ours = markers.range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
     Ok(ours.map(|lines| with_line_end(text, own_hosts(text, &lines).unwrap_or(lines))))
 }
 
-/// Returns the lines with those of the block around them, if `rmq` made it and nothing else is in it.
+/// Extends the range to the enclosing `hosts` block, if `rmq` created it and it contains nothing else.
 fn own_hosts(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
     let start = line_start(text, lines.start.checked_sub(1)?);
     if text.get(start..lines.start)?.trim() != OWN_HOSTS {
@@ -41,9 +41,9 @@ fn own_hosts(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
     Some(start..end)
 }
 
-/// Puts whole lines into a text at the start of a line, or behind a last line that has no end.
+/// Inserts whole lines at the start of a line, or after a last line that has no line break.
 ///
-/// Returns the text, and where the lines are in it.
+/// Returns the new text and the range of the inserted lines.
 pub(super) fn put(text: &str, at: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
     let (head, tail) = (text.get(..at)?, text.get(at..)?);
     let is_open = tail.is_empty() && !head.is_empty() && !head.ends_with('\n');
@@ -52,7 +52,7 @@ pub(super) fn put(text: &str, at: usize, lines: &str, line_end: &str) -> Option<
     is_line_start.then(|| (format!("{head}{lines}{tail}"), at..at + lines.len()))
 }
 
-/// Returns the `# BEGIN` marker of another cluster, if this place lies between its markers.
+/// Returns the `# BEGIN` marker of another cluster, if the offset is inside its managed block.
 pub(super) fn owner(text: &str, at: usize) -> Option<&str> {
     let mut open = None;
     for line in text.get(..at)?.split_inclusive('\n').map(str::trim) {
@@ -66,12 +66,12 @@ pub(super) fn owner(text: &str, at: usize) -> Option<&str> {
     text.get(at..)?.lines().any(|line| line.trim() == end).then_some(open).flatten()
 }
 
-/// Returns the start of the line in which a byte stands.
+/// Returns the start of the line that contains an offset.
 pub(super) fn line_start(text: &str, at: usize) -> usize {
     text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |newline| newline + 1)
 }
 
-/// Returns the blanks before a byte, if nothing else stands before it on its line.
+/// Returns the indentation before an offset, if only whitespace precedes it on its line.
 pub(super) fn indent(text: &str, at: usize) -> Option<&str> {
     let before = text.get(line_start(text, at)..at)?;
     before.trim_matches([' ', '\t']).is_empty().then_some(before)

@@ -1,4 +1,4 @@
-//! The server block that answers the names.
+//! Finds the server block that receives the queries for the cluster's names.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::clients::coredns::corefile::{Corefile, Key, ServerBlock, Zone};
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 
-/// A server block, with the port on which it is asked.
+/// The server block that receives the queries, with its index and port.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct AskedBlock<'a> {
     pub(super) number: usize,
@@ -17,17 +17,17 @@ pub(super) struct AskedBlock<'a> {
 }
 
 impl AskedBlock<'_> {
-    /// Returns the place of its first key.
+    /// Returns the span of the block's first key.
     pub(super) fn span(&self) -> Span {
         self.block.keys.first().map_or(Span::new(0, 0), |key| key.token.span)
     }
 }
 
-/// Finds the server block that answers names, which are in lower case and end with a dot.
+/// Finds the server block for `names`, which must be lower-case with a trailing dot.
 ///
 /// # Diagnostics
 ///
-/// RMQ033 when there is none or more than one, RMQ034 when it depends on a variable of the environment.
+/// RMQ033 if there is none or more than one; RMQ034 if it depends on an environment variable.
 pub(super) fn find<'a>(
     corefile: &'a Corefile,
     places: &Places,
@@ -59,7 +59,7 @@ pub(super) fn find<'a>(
 
 type Answering<'a> = (usize, &'a ServerBlock, &'a Key);
 
-/// Returns the server blocks with the longest zone that holds a name.
+/// Returns the server blocks with the longest zone that contains a name.
 fn answering<'a>(corefile: &'a Corefile, name: &str, port: &str) -> Vec<Answering<'a>> {
     let mut all: Vec<Answering<'a>> = Vec::new();
     for (number, block) in corefile.blocks.iter().enumerate() {
@@ -82,12 +82,12 @@ fn length(zone: &Zone) -> usize {
     }
 }
 
-/// Pods ask by plain DNS.
+/// Pods send their queries over plain DNS.
 fn is_asked(key: &Key) -> bool {
     key.transport == "dns"
 }
 
-/// Returns the port on which Pods ask: the only one, else the only one of a server block that knows Kubernetes.
+/// Returns the port that Pods query: the only candidate, or else the only one with the `kubernetes` plugin.
 fn asked_port(corefile: &Corefile, places: &Places, names: &[String]) -> Result<String, Diagnostics> {
     let is_near = |key: &&Key| is_asked(key) && names.iter().any(|name| key.zone.holds(name));
     let ports = |is_wanted: &dyn Fn(&ServerBlock) -> bool| {

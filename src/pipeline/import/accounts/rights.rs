@@ -94,7 +94,7 @@ impl Rights {
         self.topics.everywhere() == BOTH && self.groups.everywhere() & SUB != 0
     }
 
-    /// Returns rights that exceed none of the given ones.
+    /// Returns the intersection of the given permissions.
     pub(super) fn common(all: &[&Self]) -> Self {
         Self {
             topics: Access::common(all.iter().map(|rights| &rights.topics)),

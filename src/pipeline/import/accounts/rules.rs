@@ -16,7 +16,7 @@ const ADDED_BYTES: usize = 128 << 10;
 /// The bytes of a rule in that ConfigMap, without the name.
 const RULE_BYTES: usize = 16;
 
-/// Topics, or consumer groups.
+/// The resource type that a rule applies to: topics or consumer groups.
 struct Kind<'a> {
     field: &'static str,
     old_field: &'static str,

@@ -5,7 +5,7 @@ use crate::pipeline::import::item::{Item, Place, Shape};
 /// RocketMQ's files are far shallower. Deeper input is left to the YAML reader.
 const MOST_LEVELS: usize = 32;
 
-/// Returns the objects in a text, each with its own text, or nothing if the text is not a sequence of JSON objects.
+/// Returns the objects in a text, each with its source, or `None` if the text is not a sequence of JSON objects.
 pub(super) fn objects(text: &str, place: Place) -> Option<Vec<(Item, &str)>> {
     let mut reader = Reader { rest: text, place };
     let mut objects = Vec::new();
