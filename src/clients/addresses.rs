@@ -46,25 +46,25 @@ pub struct AtNode {
 
 /// Returns every address of a cluster: name servers, brokers, console, metrics.
 pub fn addresses(access: &Access) -> Vec<Address> {
-    access.endpoints.iter().chain(&access.services).flat_map(|endpoint| of(access, endpoint)).collect()
+    access.endpoints.iter().chain(&access.services).flat_map(|endpoint| endpoint_addresses(access, endpoint)).collect()
 }
 
 /// The source and the purpose of connections to a port.
-type Use = (&'static str, &'static str);
+type Traffic = (&'static str, &'static str);
 
-const ROUTES: Use = ("clients, brokers, console", "tells where brokers are");
-const MESSAGES: Use = ("clients, brokers, console", "takes and gives messages");
-const TOPICS: Use = ("brokers of the group", "copies topics from the leader");
-const RAFT: Use = ("brokers of the group", "Raft: copies messages");
-const REPLICATION: Use = ("brokers of the group", "copies messages from the master");
-const CONTROLLER: Use = ("brokers, other controllers", "elects masters");
-const GRPC: Use = ("clients that speak gRPC", "takes and gives messages");
-const REMOTING: Use = ("clients that speak remoting", "takes and gives messages");
-const CONSOLE: Use = ("browsers", "web console");
-const METRICS: Use = ("Prometheus", "metrics");
+const ROUTES: Traffic = ("clients, brokers, console", "tells where brokers are");
+const MESSAGES: Traffic = ("clients, brokers, console", "takes and gives messages");
+const TOPICS: Traffic = ("brokers of the group", "copies topics from the leader");
+const RAFT: Traffic = ("brokers of the group", "Raft: copies messages");
+const REPLICATION: Traffic = ("brokers of the group", "copies messages from the master");
+const CONTROLLER: Traffic = ("brokers, other controllers", "elects masters");
+const GRPC: Traffic = ("clients that speak gRPC", "takes and gives messages");
+const REMOTING: Traffic = ("clients that speak remoting", "takes and gives messages");
+const CONSOLE: Traffic = ("browsers", "web console");
+const METRICS: Traffic = ("Prometheus", "metrics");
 
 impl Address {
-    fn inside(endpoint: &Endpoint, (source, purpose): Use, port: u32) -> Self {
+    fn inside(endpoint: &Endpoint, (source, purpose): Traffic, port: u32) -> Self {
         Self {
             component: endpoint.role.label(),
             name: endpoint.pod.clone(),
@@ -73,53 +73,55 @@ impl Address {
             node: None,
             source,
             purpose,
-            test: test(&endpoint.fqdn, port),
+            test: test_command(&endpoint.fqdn, port),
         }
     }
 
-    fn at(self, host: &str, Outside { at, address, is_node, .. }: &Outside, port: u32) -> Self {
+    fn with_external(self, host: &str, Outside { at, address, is_node, .. }: &Outside, port: u32) -> Self {
         Self {
             outside: Some(format!("{host}:{port}")),
-            test: test(address, port),
+            test: test_command(address, port),
             node: Some(AtNode { name: at.clone(), address: address.clone(), port, is_node: *is_node }),
             ..self
         }
     }
 }
 
-fn test(host: &str, port: u32) -> String {
+fn test_command(host: &str, port: u32) -> String {
     format!("nc -vz -w 3 {} {port}", shell_word(host))
 }
 
-fn of(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
-    let inside = |wanted: Use, port: u32| Address::inside(endpoint, wanted, port);
-    let (outside, main) = (endpoint.outside.as_ref(), inside(main_use(endpoint), endpoint.port));
+fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
+    let inside = |traffic: Traffic, port: u32| Address::inside(endpoint, traffic, port);
+    let (outside, main) = (endpoint.outside.as_ref(), inside(main_traffic(endpoint), endpoint.port));
     let mut all = vec![match outside {
         Some(outside) => {
             // Clients are configured with name server addresses, but brokers advertise their own host.
             let host = if endpoint.role == Role::Broker { outside.host() } else { &outside.address };
-            main.at(host, outside, outside.port)
+            main.with_external(host, outside, outside.port)
         }
         None => main,
     }];
     // On the host network, brokers reach each other only through node addresses.
-    let is_on_nodes = access.external.is_on_host_network();
+    let is_on_host_network = access.external.is_on_host_network();
     all.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
-        let (wanted, is_outside) = match listener {
+        let (traffic, is_outside) = match listener {
             Listener::Vip => (TOPICS, access.external.brokers_meet_outside()),
             Listener::Controller => (CONTROLLER, false),
-            Listener::Replication => (REPLICATION, is_on_nodes),
-            _ => (RAFT, is_on_nodes),
+            Listener::Replication => (REPLICATION, is_on_host_network),
+            _ => (RAFT, is_on_host_network),
         };
         match outside {
-            Some(outside) if is_outside => Address { outside: None, ..inside(wanted, *port).at("", outside, *port) },
-            _ => inside(wanted, *port),
+            Some(outside) if is_outside => {
+                Address { outside: None, ..inside(traffic, *port).with_external("", outside, *port) }
+            }
+            _ => inside(traffic, *port),
         }
     }));
     all
 }
 
-fn main_use(endpoint: &Endpoint) -> Use {
+fn main_traffic(endpoint: &Endpoint) -> Traffic {
     match endpoint.role {
         Role::NameServer => ROUTES,
         Role::Controller => CONTROLLER,

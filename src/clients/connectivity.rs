@@ -136,7 +136,7 @@ impl Connectivity {
         let brokers = self.by_brokers(position);
         let proxy = self.access.reach_by_proxy(position).map(|reach| {
             let context = Said(reach.reason, reach.reason_zh);
-            let answer = Answer::new(reach, self.at(position).remoting.as_ref());
+            let answer = Answer::new(reach, self.obstacles_at(position).remoting.as_ref());
             Answer { context: answer.reach.is_unsure.then_some(context), ..answer }
         });
         let is_better = |proxy: &Answer| match (brokers.reach.verdict, proxy.reach.verdict) {
@@ -152,14 +152,14 @@ impl Connectivity {
     }
 
     pub(crate) fn by_brokers(&self, position: Position) -> Answer {
-        Answer::new(self.access.reach_brokers(position), self.at(position).brokers.as_ref())
+        Answer::new(self.access.reach_brokers(position), self.obstacles_at(position).brokers.as_ref())
     }
 
     pub(crate) fn by_grpc(&self, position: Position) -> Answer {
-        Answer::new(self.access.reach_by_grpc(position), self.at(position).grpc.as_ref())
+        Answer::new(self.access.reach_by_grpc(position), self.obstacles_at(position).grpc.as_ref())
     }
 
-    fn at(&self, position: Position) -> &Obstacles {
+    fn obstacles_at(&self, position: Position) -> &Obstacles {
         let [same_namespace, other_namespace, other_cluster, outside] = &self.obstacles;
         match position {
             Position::SameNamespace => same_namespace,

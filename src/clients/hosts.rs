@@ -33,7 +33,7 @@ impl Os {
     }
 
     /// Returns the command that flushes the DNS cache. Linux needs none: it reads the file at every lookup.
-    fn flush(self) -> Option<&'static str> {
+    fn flush_command(self) -> Option<&'static str> {
         match self {
             Self::Linux => None,
             Self::Macos => Some("sudo dscacheutil -flushcache; sudo killall -HUP mDNSResponder"),
@@ -65,7 +65,7 @@ pub enum Form {
 /// RMQ029 if there is no name to resolve; RMQ030 if a node's address is a host name.
 pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
     let mut head = vec![format!("{}, for {}", title(&cluster.release), os.path())];
-    head.extend(os.flush().map(|command| format!("# read at once after: {command}")));
+    head.extend(os.flush_command().map(|command| format!("# read at once after: {command}")));
     head.extend(addressed(cluster)?.iter().map(entry));
     Ok(match form {
         Form::Lines => head.iter().flat_map(|line| [line, os.line_end()]).collect(),
@@ -81,12 +81,12 @@ pub fn lines(cluster: &Access, os: Os, form: Form) -> Result<String, Diagnostics
 /// marker; RMQ007 if the input is not a hosts file.
 pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String, Diagnostics> {
     let records = addressed(cluster)?;
-    let text = readable(sources, file)?;
+    let text = validated_text(sources, file)?;
     let markers = Markers::of(&cluster.release);
-    let ours = markers.range(text).map_err(|marker| broken_marker(file, &marker, &markers))?.unwrap_or(0..0);
-    let others = managed_block::lines(text).filter(|(_, bytes)| !ours.contains(&bytes.start));
+    let managed = markers.range(text).map_err(|marker| broken_marker(file, &marker, &markers))?.unwrap_or(0..0);
+    let unmanaged = managed_block::lines(text).filter(|(_, bytes)| !managed.contains(&bytes.start));
     let conflicts: Diagnostics =
-        others.filter_map(|(line, bytes)| conflict(&records, line, bytes.start, file)).collect();
+        unmanaged.filter_map(|(line, bytes)| find_conflict(&records, line, bytes.start, file)).collect();
     if !conflicts.is_empty() {
         return Err(conflicts);
     }
@@ -101,26 +101,26 @@ pub fn put(cluster: &Access, sources: &Sources, file: SourceId) -> Result<String
 /// RMQ036 for an unmatched marker, or as an info if there are no entries; RMQ007 if the input is not a hosts file.
 pub fn take_out(cluster: &Access, sources: &Sources, file: SourceId) -> Report<String> {
     let markers = Markers::of(&cluster.release);
-    let text = match readable(sources, file) {
+    let text = match validated_text(sources, file) {
         Ok(text) => text,
-        Err(found) => return Report::failed(found),
+        Err(diagnostics) => return Report::failed(diagnostics),
     };
-    let found = match markers.find(text) {
+    let diagnostics = match markers.find(text) {
         Stretch::Nowhere => markers.nothing_to_take_out().into(),
         _ => Diagnostics::new(),
     };
-    Report::from(markers.take_out(text).map_err(|marker| broken_marker(file, &marker, &markers))).after(found)
+    Report::from(markers.take_out(text).map_err(|marker| broken_marker(file, &marker, &markers))).after(diagnostics)
 }
 
 /// Returns the text of a hosts file. Rejects NUL bytes and bare carriage returns.
-fn readable(sources: &Sources, file: SourceId) -> Result<&str, Diagnostics> {
+fn validated_text(sources: &Sources, file: SourceId) -> Result<&str, Diagnostics> {
     let text = sources.text(file);
-    let is_strange =
+    let is_invalid =
         |(at, byte): (usize, u8)| byte == 0 || (byte == b'\r' && text.as_bytes().get(at + 1) != Some(&b'\n'));
-    let Some(at) = text.bytes().enumerate().position(is_strange) else { return Ok(text) };
+    let Some(at) = text.bytes().enumerate().position(is_invalid) else { return Ok(text) };
     let message = "this is no hosts file: a NUL byte, or a carriage return without a line feed, stands in it";
-    let place = Location { source: file, span: Span::new(at, at + 1) };
-    Err(Diagnostic::error(code::UNREADABLE_FILE, message).at(place).help("give the hosts file of a machine").into())
+    let location = Location { source: file, span: Span::new(at, at + 1) };
+    Err(Diagnostic::error(code::UNREADABLE_FILE, message).at(location).help("give the hosts file of a machine").into())
 }
 
 fn title(release: &Release) -> String {
@@ -133,31 +133,33 @@ fn entry((address, record): &(Ipv4Addr, Record)) -> String {
 
 /// Reports an unmanaged line that maps one of the names to another address. Resolvers use the first matching line, or
 /// all of them.
-fn conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
-    let mut words = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
-    let address = words.next()?.trim_start_matches('\u{feff}');
-    let names: Vec<&str> = words.collect();
+fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
+    let mut fields = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
+    let address = fields.next()?.trim_start_matches('\u{feff}');
+    let names: Vec<&str> = fields.collect();
     let is_named = |record: &Record| names.iter().any(|name| name.eq_ignore_ascii_case(&record.name));
-    let (ours, record) = records.iter().find(|(ours, record)| is_named(record) && ours.to_string() != address)?;
-    let place = Location { source: file, span: Span::new(start, start + line.trim_end().len()) };
-    Some(elsewhere(record, address, *ours, place))
+    let (expected, record) =
+        records.iter().find(|(expected, record)| is_named(record) && expected.to_string() != address)?;
+    let location = Location { source: file, span: Span::new(start, start + line.trim_end().len()) };
+    Some(conflict_error(record, address, *expected, location))
 }
 
-fn elsewhere(record: &Record, address: &str, ours: Ipv4Addr, place: Location) -> Diagnostic {
-    let shown: String = address.chars().take(45).collect();
-    Diagnostic::error(code::NAME_TAKEN, say!("this line leads `{}` to {}, not to {}", record.name, shown.escape_debug(), ours))
-        .at(Some(place))
+fn conflict_error(record: &Record, address: &str, expected: Ipv4Addr, location: Location) -> Diagnostic {
+    let excerpt: String = address.chars().take(45).collect();
+    let message = say!("this line leads `{}` to {}, not to {}", record.name, excerpt.escape_debug(), expected);
+    Diagnostic::error(code::NAME_TAKEN, message)
+        .at(Some(location))
         .note("resolvers take the first line of a name, or all of them")
         .help("take the name out of this line, or mend `nodes` in the values; lines between the markers of `rmq` are updated by it")
 }
 
 fn broken_marker(file: SourceId, marker: &Range<usize>, markers: &Markers) -> Diagnostics {
-    let place = Location { source: file, span: Span::new(marker.start, marker.end) };
+    let location = Location { source: file, span: Span::new(marker.start, marker.end) };
     let help = say!(
         "let the lines stand between one `{}` and one `{}`, or remove them with both",
         markers.begin(),
         markers.end()
     );
     let message = "this marker of `rmq` has no partner, or stands twice";
-    Diagnostic::error(code::BROKEN_MARKERS, message).at(Some(place)).help(help).into()
+    Diagnostic::error(code::BROKEN_MARKERS, message).at(Some(location)).help(help).into()
 }

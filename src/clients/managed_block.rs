@@ -62,14 +62,14 @@ impl Markers {
     /// The byte range of a misplaced, duplicated or unmatched marker.
     pub fn put(&self, text: &str, lines: &[String]) -> Result<String, Range<usize>> {
         let line_end = line_end(text);
-        let ours = self.around(lines, "", line_end);
+        let block = self.around(lines, "", line_end);
         let old = self.range(text)?.unwrap_or(text.len()..text.len());
         let (before, after) = (text.get(..old.start).unwrap_or(text), text.get(old.end..).unwrap_or(""));
-        let is_open = !before.is_empty() && !before.ends_with('\n');
+        let needs_line_break = !before.is_empty() && !before.ends_with('\n');
         // Preserve a missing final line break, so that removing the block restores the original text.
-        let keeps_open = is_open || (after.is_empty() && !text.is_empty() && !text.ends_with('\n'));
-        let ours = if keeps_open { ours.trim_end_matches(['\r', '\n']) } else { &ours };
-        Ok([before, if is_open { line_end } else { "" }, ours, after].concat())
+        let omits_final_break = needs_line_break || (after.is_empty() && !text.is_empty() && !text.ends_with('\n'));
+        let block = if omits_final_break { block.trim_end_matches(['\r', '\n']) } else { &block };
+        Ok([before, if needs_line_break { line_end } else { "" }, block, after].concat())
     }
 
     /// Returns the text without the managed block and its markers, which undoes [`Self::put`].
@@ -78,14 +78,14 @@ impl Markers {
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
     pub fn take_out(&self, text: &str) -> Result<String, Range<usize>> {
-        Ok(without(text, self.range(text)?.map(|ours| with_line_end(text, ours))))
+        Ok(without(text, self.range(text)?.map(|block| with_line_end(text, block))))
     }
 
     /// Returns the byte range of the block, if there is one. The error is the range of a broken marker.
     pub(crate) fn range(&self, text: &str) -> Result<Option<Range<usize>>, Range<usize>> {
         match self.find(text) {
             Stretch::Broken(marker) => Err(marker),
-            Stretch::At(ours) => Ok(Some(ours)),
+            Stretch::At(block) => Ok(Some(block)),
             Stretch::Nowhere => Ok(None),
         }
     }
@@ -93,7 +93,7 @@ impl Markers {
     /// Finds the cluster's managed block in a text.
     pub fn find(&self, text: &str) -> Stretch {
         let mut open: Option<Range<usize>> = None;
-        let mut whole: Option<Range<usize>> = None;
+        let mut complete: Option<Range<usize>> = None;
         for (line, range) in lines(text) {
             let line = line.trim_start_matches('\u{feff}').trim();
             let is_begin = line == self.begin;
@@ -101,23 +101,23 @@ impl Markers {
                 continue;
             }
             match (is_begin, open.take()) {
-                (true, None) if whole.is_none() => open = Some(range),
-                (false, Some(begin)) => whole = Some(begin.start..range.end),
+                (true, None) if complete.is_none() => open = Some(range),
+                (false, Some(begin)) => complete = Some(begin.start..range.end),
                 _ => return Stretch::Broken(range),
             }
         }
-        match (open, whole) {
+        match (open, complete) {
             (Some(begin), _) => Stretch::Broken(begin),
-            (None, Some(whole)) => Stretch::At(whole),
+            (None, Some(complete)) => Stretch::At(complete),
             (None, None) => Stretch::Nowhere,
         }
     }
 }
 
 /// Returns the text with a byte range removed.
-pub(crate) fn without(text: &str, ours: Option<Range<usize>>) -> String {
+pub(crate) fn without(text: &str, block: Option<Range<usize>>) -> String {
     let mut rest = text.to_owned();
-    rest.replace_range(ours.unwrap_or(0..0), "");
+    rest.replace_range(block.unwrap_or(0..0), "");
     rest
 }
 
@@ -159,17 +159,17 @@ mod tests {
     }
 
     #[test]
-    fn what_was_put_in_is_found_again() {
+    fn inserted_block_is_found() {
         for line_end in ["\n", "\r\n"] {
-            let ours = markers().around(&["10.0.0.1 a".to_owned(), String::new()], "    ", line_end);
-            let text = format!("before{line_end}{ours}after{line_end}");
+            let block = markers().around(&["10.0.0.1 a".to_owned(), String::new()], "    ", line_end);
+            let text = format!("before{line_end}{block}after{line_end}");
             let start = "before".len() + line_end.len();
-            assert_eq!(markers().find(&text), Stretch::At(start..start + ours.len()), "{text}");
+            assert_eq!(markers().find(&text), Stretch::At(start..start + block.len()), "{text}");
         }
     }
 
     #[test]
-    fn what_was_put_in_is_taken_out_again() {
+    fn removing_a_block_restores_the_text() {
         let first = ["10.0.0.1 a".to_owned()];
         let second = ["10.0.0.2 a".to_owned(), "10.0.0.3 b".to_owned()];
         for text in ["", "\n", "x", "x\n", "x\n\n", "x\r\n", "x\r\ny", "\u{feff}x\n", "x\ny"] {
@@ -186,19 +186,19 @@ mod tests {
     }
 
     #[test]
-    fn a_byte_order_mark_before_the_first_marker_is_no_part_of_it() {
+    fn byte_order_mark_before_a_marker_is_ignored() {
         let text = format!("\u{feff}{}", markers().around(&[], "", "\n"));
         assert_eq!(markers().find(&text), Stretch::At(0..text.len()));
     }
 
     #[test]
-    fn lines_of_another_cluster_are_not_ours() {
+    fn block_of_another_cluster_is_ignored() {
         let other = Markers::of(&Release { name: "demo".to_owned(), namespace: "mq2".to_owned() });
         assert_eq!(markers().find(&other.around(&[], "", "\n")), Stretch::Nowhere);
     }
 
     #[test]
-    fn markers_without_a_partner_are_broken() {
+    fn unmatched_markers_are_broken() {
         for text in [
             "# BEGIN rmq mq/demo\n",
             "# END rmq mq/demo\n",

@@ -31,25 +31,32 @@ impl Cluster {
 
     /// Returns the name of the agent's volume in the Pods of a role. It avoids the user's volumes.
     pub(crate) fn agent_volume(&self, role: Role) -> String {
-        let volumes = self.processes().filter(|it| it.role == role).flat_map(|it| &it.workload.extra_volumes);
-        unused(naming::AGENT_VOLUME, &volumes.filter_map(|volume| text(volume, "name")).collect::<Vec<_>>())
+        let volumes =
+            self.processes().filter(|process| process.role == role).flat_map(|process| &process.workload.extra_volumes);
+        unique_name(
+            naming::AGENT_VOLUME,
+            &volumes.filter_map(|volume| string_field(volume, "name")).collect::<Vec<_>>(),
+        )
     }
 
     /// Returns the mount path of the agent in the Pods of a role. It avoids the user's mounts and the store.
     pub(crate) fn agent_dir(&self, role: Role) -> String {
-        let mounts = self.processes().filter(|it| it.role == role).flat_map(|it| &it.workload.extra_volume_mounts);
+        let mounts = self
+            .processes()
+            .filter(|process| process.role == role)
+            .flat_map(|process| &process.workload.extra_volume_mounts);
         let stores = self.groups.iter().filter(|_| role == Role::Broker).map(|group| group.store_path.as_str());
-        let taken: Vec<&str> = mounts.filter_map(|mount| text(mount, "mountPath")).chain(stores).collect();
-        unused(naming::AGENT_DIR, &taken)
+        let taken: Vec<&str> = mounts.filter_map(|mount| string_field(mount, "mountPath")).chain(stores).collect();
+        unique_name(naming::AGENT_DIR, &taken)
     }
 }
 
-fn text<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
+fn string_field<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
     node.get(key)?.as_str()
 }
 
 /// Returns `name`, with a numeric suffix if it is in use. A path also counts as in use if one of its subpaths is.
-fn unused(name: &str, taken: &[&str]) -> String {
+fn unique_name(name: &str, taken: &[&str]) -> String {
     let is_taken = |name: &str| {
         taken.iter().filter_map(|other| other.strip_prefix(name)).any(|rest| rest.is_empty() || rest.starts_with('/'))
     };

@@ -39,8 +39,8 @@ impl External {
 
     /// Returns the address of a Service's load balancer, if the values determine it.
     pub fn load_balancer_at(&self, service: &str) -> Option<Entrance> {
-        let named = || (!self.domain.is_empty()).then(|| naming::outside(service, &self.domain));
-        let address = self.load_balancer.addresses.get(service).cloned().or_else(named)?;
+        let dns_name = || (!self.domain.is_empty()).then(|| naming::outside(service, &self.domain));
+        let address = self.load_balancer.addresses.get(service).cloned().or_else(dns_name)?;
         Some(Entrance { at: service.to_owned(), address, is_node: false })
     }
 }

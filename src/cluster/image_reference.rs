@@ -10,8 +10,8 @@ pub fn mirrored(registry: &str, reference: &str) -> String {
     if registry.is_empty() || behind(registry, reference).is_some() {
         return reference.to_owned();
     }
-    let own = Reference::parse(reference).and_then(|found| found.registry);
-    format!("{registry}/{}", own.and_then(|own| behind(own, reference)).unwrap_or(reference))
+    let current = Reference::parse(reference).and_then(|parsed| parsed.registry);
+    format!("{registry}/{}", current.and_then(|current| behind(current, reference)).unwrap_or(reference))
 }
 
 /// Returns an image reference without its `registry/` prefix, or `None` if it uses another registry.

@@ -144,13 +144,13 @@ impl Cluster {
             Metrics::Exporter(exporter) => Some(&exporter.process),
             Metrics::None | Metrics::Brokers(_) => None,
         };
-        let always = [&self.name_servers.process, &self.brokers.process, &self.smoke_test.process];
+        let required = [&self.name_servers.process, &self.brokers.process, &self.smoke_test.process];
         let console = self.console.as_ref().map(|console| &console.process);
         let controllers = self.controllers.as_ref().and_then(|controllers| controllers.process.as_ref());
         let proxies = self.proxies.as_ref().map(|proxies| &proxies.process);
         let topics = self.topics.as_ref().map(|topics| &topics.process);
-        let others = topics.into_iter().chain(console).chain(exporter);
-        always.into_iter().chain(controllers).chain(proxies).chain(&self.toolbox).chain(others)
+        let optional = topics.into_iter().chain(console).chain(exporter);
+        required.into_iter().chain(controllers).chain(proxies).chain(&self.toolbox).chain(optional)
     }
 }
 
@@ -195,7 +195,7 @@ pub struct Image {
 
 impl Image {
     /// Returns the reference with and without the mirror registry.
-    fn pair(&self) -> (String, String) {
+    fn references(&self) -> (String, String) {
         (self.reference.clone(), self.origin.clone())
     }
 }

@@ -50,7 +50,7 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
 
 /// Returns the node ports of a valid cluster, each with the field that sets it.
 pub fn taken(cluster: &Cluster) -> Vec<(u16, String)> {
-    let ports = node_ports(cluster).into_iter().map(|one| one.port);
+    let ports = node_ports(cluster).into_iter().map(|node_port| node_port.port);
     ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
 }
 
@@ -58,15 +58,15 @@ pub fn taken(cluster: &Cluster) -> Vec<(u16, String)> {
 pub fn needs_other_range(cluster: &Cluster) -> bool {
     let range = &cluster.external.node_port_range;
 
-    let is_beyond = |port: u16| range.contains(port) && !DEFAULT_NODE_PORT_RANGE.contains(port);
-    node_ports(cluster).iter().any(|port| u16::try_from(port.port.value).is_ok_and(is_beyond))
+    let is_outside_default = |port: u16| range.contains(port) && !DEFAULT_NODE_PORT_RANGE.contains(port);
+    node_ports(cluster).iter().any(|port| u16::try_from(port.port.value).is_ok_and(is_outside_default))
 }
 
 /// Returns the replication (or Raft) port and the metrics port of a broker Pod, each with a description.
 pub(crate) fn other_ports_of_pod(cluster: &Cluster, group: &BrokerGroup) -> impl Iterator<Item = (u32, &'static str)> {
     let metrics = cluster.metrics_port(group).map(|port| (port, "the metrics port"));
-    let copies = group.copy_port().map(|(listener, port)| {
+    let replication = group.copy_port().map(|(listener, port)| {
         (port, if listener == Listener::Raft { "the Raft port" } else { "the replication port" })
     });
-    copies.into_iter().chain(metrics)
+    replication.into_iter().chain(metrics)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::own_metrics::OwnMetrics;
+use super::builtin_metrics::BuiltinMetrics;
 use crate::cluster::model::Acknowledged;
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
 use crate::rocketmq::FAILOVER_TIMERS;
@@ -11,20 +11,20 @@ use crate::rocketmq::timer::Timer;
 use crate::values::Mode;
 
 /// Returns the file: first the keys that `rmq` derives, then all other keys in alphabetical order.
-pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> String {
+pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> String {
     let (port, id, ordinal) = (member.port.to_string(), format!("n{}", member.ordinal), member.ordinal.to_string());
-    let needs = Acknowledged::from(cluster).needs;
-    let (copy_port, least_copies) = (group.copy_port.to_string(), needs.to_string());
-    let registries = &cluster.name_servers;
-    let joined = registries.joined.iter().map(|address| address.as_str());
-    let registries = [&*registries.address_list].into_iter().chain(joined).collect::<Vec<_>>().join(";");
+    let required_replicas = Acknowledged::from(cluster).needs;
+    let (replication_port, min_replicas) = (group.copy_port.to_string(), required_replicas.to_string());
+    let name_servers = &cluster.name_servers;
+    let joined = name_servers.joined.iter().map(|address| address.as_str());
+    let name_servers = [&*name_servers.address_list].into_iter().chain(joined).collect::<Vec<_>>().join(";");
     let mut derived = vec![
         ("brokerClusterName", cluster.cluster_name.as_str()),
         ("brokerName", &group.broker_name),
         ("brokerIP1", &member.advertised),
         ("brokerIP2", &member.fqdn),
         ("listenPort", &port),
-        ("namesrvAddr", &registries),
+        ("namesrvAddr", &name_servers),
     ];
     match &group.replication {
         // A broker must be a slave until its first election ends. As a master, which is the default, it would accept
@@ -41,20 +41,21 @@ pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> S
         Replication::Controller => {
             // A broker starts without a role; the controllers assign it one.
             derived.extend([("brokerId", "-1"), ("brokerRole", "SLAVE"), ("enableControllerMode", "true")]);
-            derived.extend(cluster.controllers.iter().map(|all| ("controllerAddr", &*all.address_list)));
-            derived.extend([("haListenPort", copy_port.as_str()), ("allAckInSyncStateSet", "true")]);
-            derived.push(("minInSyncReplicas", &least_copies));
+            derived
+                .extend(cluster.controllers.iter().map(|controllers| ("controllerAddr", &*controllers.address_list)));
+            derived.extend([("haListenPort", replication_port.as_str()), ("allAckInSyncStateSet", "true")]);
+            derived.push(("minInSyncReplicas", &min_replicas));
         }
         // Acting master mode stays off. It waits for connections from the slaves' addresses, which never match DNS
         // names, so the master stays offline (observed on 5.5.0).
         Replication::Replicated => {
             let role = match member.ordinal {
-                0 if needs > 1 => "SYNC_MASTER",
+                0 if required_replicas > 1 => "SYNC_MASTER",
                 0 => "ASYNC_MASTER",
                 _ => "SLAVE",
             };
-            derived.extend([("brokerId", ordinal.as_str()), ("brokerRole", role), ("haListenPort", &copy_port)]);
-            derived.push(("inSyncReplicas", &least_copies));
+            derived.extend([("brokerId", ordinal.as_str()), ("brokerRole", role), ("haListenPort", &replication_port)]);
+            derived.push(("inSyncReplicas", &min_replicas));
         }
         Replication::Standalone => derived.extend([("brokerId", "0"), ("brokerRole", "ASYNC_MASTER")]),
     }
@@ -64,28 +65,31 @@ pub(super) fn text(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> S
 }
 
 /// Returns the user's numeric value for a broker.conf key. As in the file, `configUnchecked` takes precedence.
-pub(super) fn number(cluster: &Cluster, key: &str) -> Option<u32> {
+pub(super) fn config_number(cluster: &Cluster, key: &str) -> Option<u32> {
     let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
     config.rfind(|entry| entry.key.value == key)?.value.parse().ok()
 }
 
 fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> {
     let mut settings = BTreeMap::new();
-    let of_mode: &[_] = match *cluster.mode {
+    let mode_keys: &[_] = match *cluster.mode {
         Mode::Controller => &FAILOVER_TIMERS,
-        Mode::Replicated => &REPLICATED,
+        Mode::Replicated => &REPLICATED_SETTINGS,
         Mode::Standalone | Mode::Dledger => &[],
     };
-    let of_disk: &[_] = if *cluster.mode == Mode::Dledger { &[] } else { &FLUSH };
-    let of_version: &[_] = if cluster.version.is_busy_without_work() { &IDLE } else { &[] };
-    let of_v5: &[_] = if cluster.version.is_v5() { &POOLS } else { &[] };
-    let of_accounts: &[_] = if cluster.acl.is_some() { &ACCOUNTS } else { &[] };
-    let of_timer: &[_] = if cluster.version.can_retry_timer_messages() { &TIMER_RETRY } else { &[] };
-    let defaults = [&ALWAYS, of_mode, of_disk, of_version, of_v5, of_accounts, of_timer].into_iter().flatten().copied();
+    let flush_keys: &[_] = if *cluster.mode == Mode::Dledger { &[] } else { &FLUSH_SETTINGS };
+    let idle_keys: &[_] = if cluster.version.is_busy_without_work() { &IDLE_SETTINGS } else { &[] };
+    let pool_keys: &[_] = if cluster.version.is_v5() { &THREAD_POOLS } else { &[] };
+    let acl_keys: &[_] = if cluster.acl.is_some() { &ACL_SETTINGS } else { &[] };
+    let timer_keys: &[_] = if cluster.version.can_retry_timer_messages() { &TIMER_RETRY } else { &[] };
+    let defaults = [&COMMON_SETTINGS, mode_keys, flush_keys, idle_keys, pool_keys, acl_keys, timer_keys]
+        .into_iter()
+        .flatten()
+        .copied();
     settings.extend(defaults.map(|(key, value)| (key.to_owned(), value.to_owned())));
     settings.extend(roll_window(cluster).map(|slots| ("timerRollWindowSlot".to_owned(), slots.to_string())));
 
-    settings.extend(OwnMetrics::of_group(cluster, group).settings().map(|(key, value)| (key.to_owned(), value)));
+    settings.extend(BuiltinMetrics::for_group(cluster, group).settings().map(|(key, value)| (key.to_owned(), value)));
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
         settings.insert(entry.key.value.clone(), entry.value.value.clone());
     }
@@ -94,21 +98,22 @@ fn settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> 
 
 /// Returns a shorter `timerRollWindowSlot` if timer messages would otherwise expire before they are due.
 fn roll_window(cluster: &Cluster) -> Option<u64> {
-    let timer = Timer::new(|key| number(cluster, key));
+    let timer = Timer::new(|key| config_number(cluster, key));
     timer.safe_slots().filter(|_| cluster.version.is_v5() && !timer.rolls_in_time())
 }
 
 /// Keeps a due timer message until the broker can write it.
 ///
-/// By default, a broker discards the message after one second of a full or stalled disk. Retries of gRPC consumers are timer
-/// messages too. The cost is duplicates: a demoted master keeps retrying, and writes the message if it is elected again.
+/// By default, a broker discards the message after one second of a full or stalled disk. Retries of gRPC consumers are
+/// timer messages too. The cost is duplicates: a demoted master keeps retrying, and writes the message if it is elected
+/// again.
 const TIMER_RETRY: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
 
 /// Settings with a harmful default, or that should be visible in every config.
 ///
 /// A typo must not create a topic. The default send queue timeout of 200 ms rejects sends at every stall. Retention is
 /// three days, and files are deleted at 04:00 in the configured time zone.
-const ALWAYS: [(&str, &str); 4] = [
+const COMMON_SETTINGS: [(&str, &str); 4] = [
     ("autoCreateTopicEnable", "false"),
     ("deleteWhen", "04"),
     ("fileReservedTime", "72"),
@@ -120,19 +125,19 @@ const ALWAYS: [(&str, &str); 4] = [
 /// RocketMQ checks twice a second, but leaves up to four pages unflushed for ten seconds. On a quiet topic, a power
 /// failure would lose all those messages. Under load more pages are always dirty, so this adds no writes. DLedger does
 /// its own flushing.
-const FLUSH: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
+const FLUSH_SETTINGS: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
 
 /// Settings for `replicated` mode. Slaves serve reads, because there is no failover while the master is down.
 ///
 /// The master waits as long for a slave as for its disk. The default of 3 s equals the client timeout: some clients got
 /// an error, and others got a rarely checked status for a message that was not replicated.
-const REPLICATED: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
+const REPLICATED_SETTINGS: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
 
 /// Fixed sizes for the thread pools that store messages, independent of the node's core count.
 ///
 /// By default RocketMQ adds two threads per core, and from 5.0 each holds 4 MiB of direct memory permanently. On a
 /// 64-core node, direct memory ran out: the broker kept running, but gRPC clients received nothing.
-const POOLS: [(&str, &str); 3] = [
+const THREAD_POOLS: [(&str, &str); 3] = [
     ("endTransactionThreadPoolNums", "24"),
     ("processReplyMessageThreadPoolNums", "24"),
     ("pullMessageThreadPoolNums", "32"),
@@ -141,16 +146,16 @@ const POOLS: [(&str, &str); 3] = [
 /// Longer flush intervals, which save an idle broker 0.05 cores, and a full core for ten seconds after startup.
 ///
 /// After a crash, delayed messages from the last seconds may be redelivered, as they may be with the defaults.
-const IDLE: [(&str, &str); 2] = [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
+const IDLE_SETTINGS: [(&str, &str); 2] = [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
 
 /// Allows all ACL users to query a queue's offset by timestamp, its maximum offset and its minimum offset.
 ///
 /// A new consumer group sends these requests once the oldest messages have expired. The ACL 1.0 file cannot grant them.
-pub(super) const ASKED_BY_READERS: (&str, &str) = ("authorizationWhitelist", "29,30,31");
+pub(super) const OFFSET_QUERY_ALLOWLIST: (&str, &str) = ("authorizationWhitelist", "29,30,31");
 
 /// Enables ACL 2.0, which keeps users in the broker's store. The broker migrates the declared users from an ACL 1.0
 /// file.
-const ACCOUNTS: [(&str, &str); 6] = [
+const ACL_SETTINGS: [(&str, &str); 6] = [
     ("authenticationEnabled", "true"),
     (
         "authenticationMetadataProvider",
@@ -161,6 +166,6 @@ const ACCOUNTS: [(&str, &str); 6] = [
         "authorizationMetadataProvider",
         "org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider",
     ),
-    ASKED_BY_READERS,
+    OFFSET_QUERY_ALLOWLIST,
     ("migrateAuthFromV1Enabled", "true"),
 ];

@@ -65,7 +65,7 @@ impl Templates {
         let mut environment = Environment::empty();
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
         environment.set_fuel(Some(FUEL));
-        environment.set_syntax(whitespace().map_err(|error| failure(&error))?);
+        environment.set_syntax(syntax_config().map_err(|error| render_error(&error))?);
         environment.set_formatter(format);
         environment.add_filter("block", filters::block);
         environment.add_filter("present", filters::present);
@@ -76,14 +76,16 @@ impl Templates {
     }
 
     pub(super) fn render(&mut self, name: &'static str, context: Value) -> Result<String, Diagnostics> {
-        self.compile(name).and_then(|()| self.environment.get_template(name)?.render(context)).map_err(|e| failure(&e))
+        self.compile(name)
+            .and_then(|()| self.environment.get_template(name)?.render(context))
+            .map_err(|e| render_error(&e))
     }
 
     fn compile(&mut self, name: &'static str) -> Result<(), Error> {
         if !self.compiled.insert(name) {
             return Ok(());
         }
-        let text = text_of(name)?;
+        let text = source_of(name)?;
         for partial in partials(text) {
             self.compile(partial)?;
         }
@@ -92,18 +94,18 @@ impl Templates {
 }
 
 /// Returns a syntax in which a line with only a block tag produces no output.
-fn whitespace() -> Result<SyntaxConfig, Error> {
+fn syntax_config() -> Result<SyntaxConfig, Error> {
     SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true).build()
 }
 
-fn text_of(name: &str) -> Result<&'static str, Error> {
-    let found = TEMPLATES.iter().find(|(known, _)| *known == name).map(|(_, text)| *text);
-    found.ok_or_else(|| Error::new(ErrorKind::TemplateNotFound, "no such template"))
+fn source_of(name: &str) -> Result<&'static str, Error> {
+    let source = TEMPLATES.iter().find(|(known, _)| *known == name).map(|(_, text)| *text);
+    source.ok_or_else(|| Error::new(ErrorKind::TemplateNotFound, "no such template"))
 }
 
 /// Returns the `apiVersion` and `kind` of a template. An unknown template fails later, when it is rendered.
 pub(super) fn type_of(name: &str) -> [&'static str; 2] {
-    let text = text_of(name).unwrap_or_default();
+    let text = source_of(name).unwrap_or_default();
     ["apiVersion: ", "kind: "].map(|key| text.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default())
 }
 
@@ -131,9 +133,9 @@ fn escape_xml(text: &str) -> String {
 }
 
 /// Reports a template error by location and kind only, because values may be secret.
-fn failure(error: &Error) -> Diagnostics {
-    let place = format!("{}:{}", error.name().unwrap_or("a template"), error.line().unwrap_or(0));
-    Diagnostic::error(code::TEMPLATE_FAILURE, say!("{} cannot be rendered: {}", place, error.kind()))
+fn render_error(error: &Error) -> Diagnostics {
+    let location = format!("{}:{}", error.name().unwrap_or("a template"), error.line().unwrap_or(0));
+    Diagnostic::error(code::TEMPLATE_FAILURE, say!("{} cannot be rendered: {}", location, error.kind()))
         .help("this is a defect of rmq: please report it together with the values, without secrets")
         .into()
 }

@@ -8,26 +8,26 @@ use super::subtree::Subtree;
 use crate::yaml::{self, Node};
 
 /// The initial buffer size in bytes, which fits most subtrees.
-const USUAL_SIZE: usize = 512;
+const INITIAL_CAPACITY: usize = 512;
 
 /// Writes `key: value` at this indentation, or nothing for an empty value.
 pub(super) fn block(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
     let node = node(value)?;
     let is_empty = node.value == yaml::Value::Null || node.as_str() == Some("") || length(node) == Some(0);
-    Ok(if is_empty { nothing() } else { entry(key, node, indent) })
+    Ok(if is_empty { empty() } else { entry(key, node, indent) })
 }
 
 /// Writes `key: value` at this indentation, or nothing for null. Unlike [`block`], it writes empty values.
 pub(super) fn present(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
     let node = node(value)?;
-    Ok(if node.value == yaml::Value::Null { nothing() } else { entry(key, node, indent) })
+    Ok(if node.value == yaml::Value::Null { empty() } else { entry(key, node, indent) })
 }
 
 /// Writes the items of a list or mapping at this indentation, without a key.
 pub(super) fn items(value: &Value, indent: usize) -> Result<Value, Error> {
     let node = node(value)?;
     let is_empty = length(node).is_none_or(|length| length == 0);
-    Ok(if is_empty { nothing() } else { lines(|text| yaml::write::push_block(text, node, indent)) })
+    Ok(if is_empty { empty() } else { lines(|text| yaml::write::push_block(text, node, indent)) })
 }
 
 /// Writes `key: |` and a block scalar, or a quoted string if a block scalar would not round-trip.
@@ -38,7 +38,8 @@ pub(super) fn literal(text: &str, key: &str, indent: usize) -> Value {
 
 /// Writes `key: "text"` for base64 text, on lines that end with a backslash.
 ///
-/// Unlike a block scalar, the value has no line breaks. The API server would remove those, and Argo CD would report a diff.
+/// Unlike a block scalar, the value has no line breaks. The API server would remove those, and Argo CD would report a
+/// diff.
 pub(super) fn wrapped(text: &str, key: &str, indent: usize) -> Value {
     const WIDTH: usize = 112;
     lines(|out| {
@@ -61,13 +62,13 @@ fn entry(key: &str, node: &Node, indent: usize) -> Value {
 }
 
 fn lines(write: impl FnOnce(&mut String)) -> Value {
-    let mut text = String::with_capacity(USUAL_SIZE);
+    let mut text = String::with_capacity(INITIAL_CAPACITY);
     text.push('\n');
     write(&mut text);
     Value::from_safe_string(text)
 }
 
-fn nothing() -> Value {
+fn empty() -> Value {
     Value::from_safe_string(String::new())
 }
 

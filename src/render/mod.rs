@@ -4,12 +4,12 @@
 //! Go's YAML parser.
 
 mod broker_config;
+mod builtin_metrics;
 mod environment;
 mod filters;
 pub mod install_notes;
 mod monitoring;
 mod objects;
-mod own_metrics;
 pub mod rationale;
 mod subtree;
 
@@ -41,11 +41,13 @@ impl Component {
     /// Returns true if a name from the command line selects this component.
     ///
     /// `broker` selects all groups and `broker-g1` selects one. The first group is `broker-g0`.
-    pub fn is_meant_by(self, word: &str) -> bool {
+    pub fn is_meant_by(self, selector: &str) -> bool {
         match self {
             Self::Shared => false,
-            Self::Broker(group) => word == "broker" || word.strip_prefix("broker-g") == Some(&group.to_string()),
-            Self::Part(role) => word == role.label(),
+            Self::Broker(group) => {
+                selector == "broker" || selector.strip_prefix("broker-g") == Some(&group.to_string())
+            }
+            Self::Part(role) => selector == role.label(),
         }
     }
 
@@ -91,10 +93,10 @@ pub const MARK: &str = "---\n# Source: rmq/templates/";
 impl Rendered {
     /// Returns true if a selector from the command line matches this object: a component name, or `KIND/NAME` with a
     /// case-insensitive kind.
-    pub fn is_meant_by(&self, word: &str) -> bool {
-        match word.split_once('/') {
+    pub fn is_meant_by(&self, selector: &str) -> bool {
+        match selector.split_once('/') {
             Some((kind, name)) => kind.eq_ignore_ascii_case(self.kind) && self.is_named(name),
-            None => self.component.is_meant_by(word),
+            None => self.component.is_meant_by(selector),
         }
     }
 
@@ -133,13 +135,13 @@ impl Rendered {
 ///
 /// # Diagnostics
 /// RMQ090 if a template fails, which no input should be able to cause.
-pub fn render(cluster: &Cluster, words: &[String]) -> Result<Vec<Rendered>, Diagnostics> {
+pub fn render(cluster: &Cluster, selectors: &[String]) -> Result<Vec<Rendered>, Diagnostics> {
     let mut sink = Sink { templates: Templates::new()?, rendered: Vec::new() };
-    objects::each(cluster, &mut sink)?;
-    let is_smoke_test = |word: &String| {
-        Component::Part(Role::SmokeTest).is_meant_by(word) || word.to_ascii_lowercase().starts_with("job/")
+    objects::render_all(cluster, &mut sink)?;
+    let is_smoke_test = |selector: &String| {
+        Component::Part(Role::SmokeTest).is_meant_by(selector) || selector.to_ascii_lowercase().starts_with("job/")
     };
-    if words.iter().any(is_smoke_test) {
+    if selectors.iter().any(is_smoke_test) {
         sink.put_job(|content_hash| objects::smoke_test(cluster, content_hash))?;
     }
     Ok(sink.rendered)

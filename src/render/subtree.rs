@@ -18,12 +18,12 @@ pub(super) fn subtree(node: impl Into<yaml::Value>) -> Value {
 }
 
 /// Returns the port, or null if there is none.
-pub(super) fn port_or_nothing(port: Option<impl Into<i64>>) -> yaml::Value {
+pub(super) fn port_or_null(port: Option<impl Into<i64>>) -> yaml::Value {
     port.map_or(yaml::Value::Null, |port| yaml::Value::Int(port.into()))
 }
 
 /// Returns the string, or null if it is empty.
-pub(super) fn text_or_nothing(text: &str) -> yaml::Value {
+pub(super) fn text_or_null(text: &str) -> yaml::Value {
     if text.is_empty() { yaml::Value::Null } else { text.into() }
 }
 
@@ -46,8 +46,8 @@ pub(super) fn merge(base: yaml::Value, over: &yaml::Value, lists: Lists) -> yaml
             }
             base.into()
         }
-        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(more)) if matches!(lists, Lists::Join) => {
-            base.extend(more.iter().cloned());
+        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items)) if matches!(lists, Lists::Join) => {
+            base.extend(items.iter().cloned());
             base.into()
         }
         (_, over) => over.clone(),
@@ -60,7 +60,7 @@ mod tests {
 
     #[test]
     fn lists_are_replaced_or_joined() {
-        let list = |word: &str| mapping([("a", mapping([("b", sequence([word.into()]))]))]);
+        let list = |item: &str| mapping([("a", mapping([("b", sequence([item.into()]))]))]);
         assert_eq!(merge(list("x"), &list("y"), Lists::Replace), list("y"));
         let joined = mapping([("a", mapping([("b", sequence(["x".into(), "y".into()]))]))]);
         assert_eq!(merge(list("x"), &list("y"), Lists::Join), joined);

@@ -1,6 +1,6 @@
 //! The supported languages. Each has an Apache RocketMQ client library and the files of a sample program.
 
-use super::Source::{Same, Template};
+use super::Source::{Static, Template};
 use super::{Language, Protocol, Trust};
 
 /// All languages, in the order in which `--help` lists them.
@@ -8,29 +8,29 @@ pub const ALL: &[&Language] = &[
     &Language {
         word: "java",
         files: &[
-            Same("pom.xml", include_str!("../../../templates/clients/java/pom.xml")),
+            Static("pom.xml", include_str!("../../../templates/clients/java/pom.xml")),
             Template("Client.java", include_str!("../../../templates/clients/java/Client.java.j2")),
         ],
         protocol: Protocol::Remoting,
         run: "mvn -q compile exec:java",
-        trust: Trust::Authority,
+        trust: Trust::CaFile,
     },
     &Language {
         word: "spring",
         files: &[
-            Same("pom.xml", include_str!("../../../templates/clients/spring/pom.xml")),
+            Static("pom.xml", include_str!("../../../templates/clients/spring/pom.xml")),
             Template("application.yml", include_str!("../../../templates/clients/spring/application.yml.j2")),
             Template("Application.java", include_str!("../../../templates/clients/spring/Application.java.j2")),
         ],
         protocol: Protocol::Remoting,
         run: "mvn -q compile spring-boot:run",
-        trust: Trust::Authority,
+        trust: Trust::CaFile,
     },
     &Language {
         word: "go",
         files: &[
-            Same("go.mod", include_str!("../../../templates/clients/go/go.mod")),
-            Same("go.sum", include_str!("../../../templates/clients/go/go.sum")),
+            Static("go.mod", include_str!("../../../templates/clients/go/go.mod")),
+            Static("go.sum", include_str!("../../../templates/clients/go/go.sum")),
             Template("main.go", include_str!("../../../templates/clients/go/main.go.j2")),
         ],
         protocol: Protocol::OldRemoting,
@@ -40,28 +40,28 @@ pub const ALL: &[&Language] = &[
     &Language {
         word: "java-grpc",
         files: &[
-            Same("pom.xml", include_str!("../../../templates/clients/java-grpc/pom.xml")),
+            Static("pom.xml", include_str!("../../../templates/clients/java-grpc/pom.xml")),
             Template("Client.java", include_str!("../../../templates/clients/java-grpc/Client.java.j2")),
         ],
         protocol: Protocol::Grpc,
         run: "mvn -q compile exec:java",
-        trust: Trust::Anybody,
+        trust: Trust::AnyCertificate,
     },
     &Language {
         word: "go-grpc",
         files: &[
-            Same("go.mod", include_str!("../../../templates/clients/go-grpc/go.mod")),
-            Same("go.sum", include_str!("../../../templates/clients/go-grpc/go.sum")),
+            Static("go.mod", include_str!("../../../templates/clients/go-grpc/go.mod")),
+            Static("go.sum", include_str!("../../../templates/clients/go-grpc/go.sum")),
             Template("main.go", include_str!("../../../templates/clients/go-grpc/main.go.j2")),
         ],
         protocol: Protocol::Grpc,
         run: "go run .",
-        trust: Trust::Anybody,
+        trust: Trust::AnyCertificate,
     },
     &Language {
         word: "python",
         files: &[
-            Same("requirements.txt", include_str!("../../../templates/clients/python/requirements.txt")),
+            Static("requirements.txt", include_str!("../../../templates/clients/python/requirements.txt")),
             Template("client.py", include_str!("../../../templates/clients/python/client.py.j2")),
         ],
         protocol: Protocol::Grpc,
@@ -71,8 +71,8 @@ pub const ALL: &[&Language] = &[
     &Language {
         word: "node",
         files: &[
-            Same("package.json", include_str!("../../../templates/clients/node/package.json")),
-            Same("package-lock.json", include_str!("../../../templates/clients/node/package-lock.json")),
+            Static("package.json", include_str!("../../../templates/clients/node/package.json")),
+            Static("package-lock.json", include_str!("../../../templates/clients/node/package-lock.json")),
             Template("client.js", include_str!("../../../templates/clients/node/client.js.j2")),
         ],
         protocol: Protocol::Grpc,

@@ -60,7 +60,7 @@ impl Protocol {
     }
 
     /// Returns the environment variable that overrides a program's server addresses.
-    fn variable(self) -> &'static str {
+    fn env_variable(self) -> &'static str {
         match self {
             Self::Remoting | Self::OldRemoting => "RMQ_NAMESRV",
             Self::Grpc => "RMQ_PROXIES",
@@ -72,25 +72,25 @@ impl Protocol {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trust {
     /// Certificates signed by the CA in the file `RMQ_CA`.
-    Authority,
+    CaFile,
     /// Certificates signed by a CA in the file `GRPC_DEFAULT_SSL_ROOTS_FILE_PATH`.
     GrpcRoots,
     /// Any certificate: the library does not verify it.
-    Anybody,
+    AnyCertificate,
     /// The library does not support TLS.
     NoTls,
 }
 
 impl Trust {
-    fn about(self) -> Option<&'static str> {
+    fn description(self) -> Option<&'static str> {
         match self {
-            Self::Authority => {
+            Self::CaFile => {
                 Some("RMQ_CA is the file with the certificate of your authority, unless Java knows that one.")
             }
             Self::GrpcRoots => Some(
                 "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH is the file with the certificate of your authority, unless it is a public one.",
             ),
-            Self::Anybody => Some("What it sends is encrypted, but its library takes any certificate."),
+            Self::AnyCertificate => Some("What it sends is encrypted, but its library takes any certificate."),
             Self::NoTls => None,
         }
     }
@@ -109,7 +109,7 @@ pub struct File {
 #[derive(Debug)]
 enum Source {
     /// A file that is the same for every cluster.
-    Same(&'static str, &'static str),
+    Static(&'static str, &'static str),
     /// A template that is rendered with a [`Context`].
     Template(&'static str, &'static str),
 }
@@ -161,7 +161,7 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     let mut hosts = reach.name_servers.iter().filter_map(|server| server.split(':').next());
     if let Some(host) = hosts.find(|host| [Outside::NODE, Outside::LOAD_BALANCER].contains(host)) {
         let message = say!("the program has the placeholder `{}`: the input does not contain that address", host);
-        let help = say!("set `{}` to the real addresses when you run it", language.protocol.variable());
+        let help = say!("set `{}` to the real addresses when you run it", language.protocol.env_variable());
         warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
     }
     generate(access, language, &reach).map_or_else(Report::failed, |files| Report::done(files).after(warnings))
@@ -169,23 +169,23 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
 
 fn generate(cluster: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
-        return Err(out_of_reach(cluster, language, reach));
+        return Err(unreachable_error(cluster, language, reach));
     }
     if cluster.tls == Tls::Required && language.trust == Trust::NoTls {
-        return Err(speaks_no_tls(cluster, language));
+        return Err(tls_unsupported_error(cluster, language));
     }
     let context = Context {
-        about: about(cluster, language, reach),
+        about: header_comment(cluster, language, reach),
         server_list: reach.name_servers.join(";"),
         servers: reach.name_servers.clone(),
         topic: cluster.topic.clone().unwrap_or_else(|| TOPIC.to_owned()),
         group: GROUP,
         accounts: cluster.has_accounts,
-        tls: speaks_tls(cluster, language),
-        advice: advice(cluster, reach),
+        tls: uses_tls(cluster, language),
+        advice: troubleshooting_hints(cluster, reach),
     };
     let file = |source: &Source| match source {
-        Source::Same(name, text) => Ok(File { name, text: (*text).to_owned() }),
+        Source::Static(name, text) => Ok(File { name, text: (*text).to_owned() }),
         Source::Template(name, text) => Ok(File { name, text: template::render(name, text, &context)? }),
     };
     language.files.iter().map(file).collect()
@@ -198,33 +198,33 @@ pub fn topic_command(cluster: &Access, topic: &str) -> Option<String> {
     Some(format!("kubectl -n {namespace} exec deploy/{toolbox} -- sh mqadmin updateTopic -c {cluster_name} -t {topic}"))
 }
 
-fn out_of_reach(cluster: &Access, language: &Language, reach: &Reach) -> Diagnostics {
+fn unreachable_error(cluster: &Access, language: &Language, reach: &Reach) -> Diagnostics {
     let position = reach.position;
     let message = say!("a program in `{}` cannot connect from {}: {}", language.word, position.word(), reach.reason);
     let finding = match language.protocol {
         Protocol::Grpc => Diagnostic::error(code::OUT_OF_REACH, message),
         Protocol::Remoting | Protocol::OldRemoting => cluster.external.advertise.error(code::OUT_OF_REACH, message),
     };
-    let gets_through = |one: &&&Language| one.protocol.reach(cluster, position).verdict != Verdict::Fails;
-    let others: Vec<&str> = ALL.iter().filter(gets_through).map(|one| one.word).collect();
+    let can_connect = |other: &&&Language| other.protocol.reach(cluster, position).verdict != Verdict::Fails;
+    let others: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
     let finding = if others.is_empty() { finding } else { finding.note(say!("these can: {}", others.join(", "))) };
     reach.remedy.into_iter().fold(finding, Diagnostic::help).into()
 }
 
-fn speaks_tls(cluster: &Access, language: &Language) -> bool {
+fn uses_tls(cluster: &Access, language: &Language) -> bool {
     cluster.tls != Tls::Nowhere && language.trust != Trust::NoTls
 }
 
-fn speaks_no_tls(cluster: &Access, language: &Language) -> Diagnostics {
+fn tls_unsupported_error(cluster: &Access, language: &Language) -> Diagnostics {
     let message =
         say!("no client in `{}` gets through: its library speaks no TLS, and `tls.mode` is `required`", language.word);
     let help = say!("use `--lang {}-grpc`, which needs `proxy.enabled: true`", language.word);
     cluster.external.advertise.error(code::OUT_OF_REACH, message).help(help).into()
 }
 
-fn about(cluster: &Access, language: &Language, reach: &Reach) -> Vec<String> {
+fn header_comment(cluster: &Access, language: &Language, reach: &Reach) -> Vec<String> {
     let release = &cluster.release;
-    let whose = match reach.position {
+    let location = match reach.position {
         Position::SameNamespace => "in its namespace",
         Position::OtherNamespace => "in other namespaces of its Kubernetes cluster",
         Position::OtherCluster => "in other Kubernetes clusters",
@@ -232,39 +232,43 @@ fn about(cluster: &Access, language: &Language, reach: &Reach) -> Vec<String> {
     };
     let mut lines = vec![
         format!(
-            "For the RocketMQ cluster {}/{}, for clients {whose}. Run it: {}",
+            "For the RocketMQ cluster {}/{}, for clients {location}. Run it: {}",
             release.namespace, release.name, language.run
         ),
         format!(
             "RMQ_TOPIC, RMQ_GROUP, RMQ_COUNT, RMQ_LIMIT (seconds) and {} change what it does.",
-            language.protocol.variable()
+            language.protocol.env_variable()
         ),
     ];
     if cluster.has_accounts {
-        let whose = "RMQ_ACCESS_KEY and RMQ_SECRET_KEY are the name and the password of its account";
-        lines.push(format!("{whose}; see `acl.users` in the values."));
+        let credentials = "RMQ_ACCESS_KEY and RMQ_SECRET_KEY are the name and the password of its account";
+        lines.push(format!("{credentials}; see `acl.users` in the values."));
     }
-    if speaks_tls(cluster, language) {
-        lines.extend(language.trust.about().map(str::to_owned));
+    if uses_tls(cluster, language) {
+        lines.extend(language.trust.description().map(str::to_owned));
     }
     if cluster.topic.is_none() {
         lines.extend(topic_command(cluster, TOPIC).map(|command| format!("The topic must be there: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("The names of the brokers must resolve where it runs:".to_owned());
-        lines.extend(brokers(reach).map(|name| format!("  {} {}", name.leads_to, name.name)));
+        lines.extend(broker_names(reach).map(|name| format!("  {} {}", name.leads_to, name.name)));
         lines.extend(reach.remedy.map(|remedy| format!("  {remedy}")));
     }
     lines
 }
 
-fn advice(cluster: &Access, reach: &Reach) -> Vec<String> {
+fn troubleshooting_hints(cluster: &Access, reach: &Reach) -> Vec<String> {
     let mut lines = vec!["Check, from where this runs:".to_owned()];
-    lines
-        .extend(reach.connections.iter().map(|one| format!("  nc -vz -w 3 {} {}   # {}", one.host, one.port, one.pod)));
+    lines.extend(
+        reach
+            .connections
+            .iter()
+            .map(|target| format!("  nc -vz -w 3 {} {}   # {}", target.host, target.port, target.pod)),
+    );
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("and that these names resolve:".to_owned());
-        lines.extend(brokers(reach).map(|name| format!("  {} to {}", name.name, name.leads_to)));
+        lines.extend(broker_names(reach).map(|name| format!("  {} to {}", name.name, name.leads_to)));
     }
     if cluster.has_accounts {
         lines.push("that the rules of the account name the topic and the group,".to_owned());
@@ -276,9 +280,9 @@ fn advice(cluster: &Access, reach: &Reach) -> Vec<String> {
 }
 
 /// Returns the DNS names of the brokers. Those of the name servers are already in the program.
-fn brokers(reach: &Reach) -> impl Iterator<Item = &Name> {
-    let is_given = |name: &Name| {
+fn broker_names(reach: &Reach) -> impl Iterator<Item = &Name> {
+    let is_name_server = |name: &Name| {
         reach.name_servers.iter().any(|server| server.rsplit_once(':').is_some_and(|(host, _)| host == name.name))
     };
-    reach.names.iter().filter(move |name| !is_given(name))
+    reach.names.iter().filter(move |name| !is_name_server(name))
 }

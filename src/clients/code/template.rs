@@ -32,10 +32,10 @@ pub(super) fn render(name: &str, text: &str, context: &Context) -> Result<String
     environment.set_undefined_behavior(UndefinedBehavior::Strict);
     environment.set_fuel(Some(FUEL));
     let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true).build();
-    environment.set_syntax(syntax.map_err(|error| failure(name, &error))?);
+    environment.set_syntax(syntax.map_err(|error| render_error(name, &error))?);
     environment.set_formatter(literal);
     environment.add_filter("comment", comment);
-    environment.render_str(text, Value::from(Serde(context))).map_err(|error| failure(name, &error))
+    environment.render_str(text, Value::from(Serde(context))).map_err(|error| render_error(name, &error))
 }
 
 /// Writes a value as a JSON string, which for printable text is also a Java, Go, Python, JavaScript and YAML literal.
@@ -55,7 +55,7 @@ fn comment(text: &str) -> Value {
     Value::from_safe_string(text.chars().filter(is_kept).collect())
 }
 
-fn failure(name: &str, error: &Error) -> Diagnostics {
+fn render_error(name: &str, error: &Error) -> Diagnostics {
     let line = error.line().unwrap_or(0);
     Diagnostic::error(code::TEMPLATE_FAILURE, say!("{}:{} cannot be made: {}", name, line, error.kind()))
         .help("this is a defect of rmq: please report it together with the values, without secrets")
@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_value_ends_its_literal_or_its_comment() {
+    fn values_cannot_escape_literals_or_comments() {
         let hostile = "a\"; panic(\"\\u0022)\n*/\u{2028} # {{ topic }}";
         let context =
             Context { about: vec![hostile.to_owned()], server_list: hostile.to_owned(), ..Context::default() };
@@ -80,10 +80,10 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_value_is_a_defect_that_names_no_value() {
+    fn undefined_variable_error_leaks_no_value() {
         let context = Context { server_list: "s3cret".into(), ..Context::default() };
-        let found = render("main.go", "{{ nothing }}", &context).unwrap_err();
-        let text = format!("{found:?}");
+        let errors = render("main.go", "{{ nothing }}", &context).unwrap_err();
+        let text = format!("{errors:?}");
         assert!(text.contains("main.go:1 cannot be made") && !text.contains("s3cret"), "{text}");
     }
 }

@@ -33,7 +33,7 @@ pub const OPTIONS: [&str; 10] = [
 ];
 
 /// Removed plugins and options, each with the version that removed it and the help text.
-const GONE: [(&str, &str, &str); 8] = [
+const REMOVED: [(&str, &str, &str); 8] = [
     ("proxy", "1.5.0", "write `forward` in its place"),
     ("federation", "1.7.0", "take it out"),
     ("reverse", "1.2.0", "take it out, or use `template`"),
@@ -45,36 +45,36 @@ const GONE: [(&str, &str, &str); 8] = [
 ];
 
 /// Returns true for a built-in plugin.
-pub fn is_plugin(word: &str) -> bool {
-    PLUGINS.split(' ').any(|known| known == word)
+pub fn is_plugin(name: &str) -> bool {
+    PLUGINS.split(' ').any(|known| known == name)
 }
 
 /// Returns a diagnostic if the plugin is not built into CoreDNS.
-pub fn plugin(word: &str) -> Option<Diagnostic> {
-    unknown(word, word, &say!("plugin `{}`", word), PLUGINS)
+pub fn plugin(name: &str) -> Option<Diagnostic> {
+    check_name(name, name, &say!("plugin `{}`", name), PLUGINS)
 }
 
 /// Returns a diagnostic if a built-in plugin does not accept the option.
-pub fn option(plugin: &str, word: &str) -> Option<Diagnostic> {
+pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
     let known = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
-    unknown(word, &format!("{plugin} {word}"), &say!("option `{}` in `{}`", word, plugin), known)
+    check_name(name, &format!("{plugin} {name}"), &say!("option `{}` in `{}`", name, plugin), known)
 }
 
-fn unknown(word: &str, full: &str, what: &Sentence, known: &str) -> Option<Diagnostic> {
+fn check_name(name: &str, full: &str, subject: &Sentence, known: &str) -> Option<Diagnostic> {
     let known = || known.split(' ');
-    if known().any(|known| known == word) {
+    if known().any(|known| known == name) {
         return None;
     }
-    if let Some((_, since, help)) = GONE.iter().find(|(gone, ..)| *gone == full) {
-        let message = say!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, what);
+    if let Some((_, since, help)) = REMOVED.iter().find(|(removed, ..)| *removed == full) {
+        let message = say!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, subject);
         return Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(*help));
     }
-    let Some(near) = nearest(word, known()) else {
-        let message = say!("CoreDNS itself has no {}: only one that was built with it loads this Corefile", what);
+    let Some(suggestion) = nearest(name, known()) else {
+        let message = say!("CoreDNS itself has no {}: only one that was built with it loads this Corefile", subject);
         let help = "leave it if the cluster DNS runs with it, else take it out";
         return Some(Diagnostic::info(code::COREFILE_SYNTAX, message).help(help));
     };
-    let message = say!("CoreDNS has no {}, so it does not load this Corefile", what);
-    let help = say!("did you mean `{}`? Leave it only if your CoreDNS was built with `{}`", near, word);
+    let message = say!("CoreDNS has no {}, so it does not load this Corefile", subject);
+    let help = say!("did you mean `{}`? Leave it only if your CoreDNS was built with `{}`", suggestion, name);
     Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help))
 }

@@ -31,8 +31,8 @@ pub struct Record {
 ///
 /// RMQ029 if the cluster does not advertise names.
 pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
-    let found: Vec<Record> = cluster.endpoints.iter().filter_map(|endpoint| record(cluster, endpoint)).collect();
-    if found.is_empty() { Err(nothing(cluster)) } else { Ok(found) }
+    let all: Vec<Record> = cluster.endpoints.iter().filter_map(|endpoint| record(cluster, endpoint)).collect();
+    if all.is_empty() { Err(no_names_error(cluster)) } else { Ok(all) }
 }
 
 /// Returns the records of a cluster, each with the IPv4 address of its node.
@@ -41,23 +41,24 @@ pub fn records(cluster: &Access) -> Result<Vec<Record>, Diagnostics> {
 ///
 /// RMQ029 as in [`records`]; RMQ030 if a node's address is a host name, or is missing from the manifests.
 pub fn addressed(cluster: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
-    let found = records(cluster)?;
-    let is_unknown =
-        |endpoint: &Endpoint| endpoint.outside.as_ref().is_some_and(|one| one.name.is_some() && one.is_placeholder());
+    let all = records(cluster)?;
+    let is_unknown = |endpoint: &Endpoint| {
+        endpoint.outside.as_ref().is_some_and(|outside| outside.name.is_some() && outside.is_placeholder())
+    };
     if let Some(endpoint) = cluster.endpoints.iter().find(|endpoint| is_unknown(endpoint)) {
         let message = say!("the input does not contain the external IP address of `{}`", endpoint.pod);
         let help = "pass the values, which list the addresses of nodes and load balancers";
         return Err(Diagnostic::error(code::NODE_WITHOUT_ADDRESS, message).help(help).into());
     }
-    let named: Diagnostics =
-        cluster.nodes.iter().filter(|node| node.address.parse::<Ipv4Addr>().is_err()).map(named_node).collect();
-    if !named.is_empty() {
-        return Err(named);
+    let errors: Diagnostics =
+        cluster.nodes.iter().filter(|node| node.address.parse::<Ipv4Addr>().is_err()).map(host_name_error).collect();
+    if !errors.is_empty() {
+        return Err(errors);
     }
-    Ok(found.into_iter().filter_map(|record| Some((record.address?, record))).collect())
+    Ok(all.into_iter().filter_map(|record| Some((record.address?, record))).collect())
 }
 
-fn named_node(node: &ClusterNode) -> Diagnostic {
+fn host_name_error(node: &ClusterNode) -> Diagnostic {
     let message =
         say!("a hosts line needs an address, but node `{}` is given by the name `{}`", *node.name, *node.address);
     let help = "write its IPv4 address, or let CoreDNS lead the names to Services: `rmq coredns rewrite`";
@@ -78,7 +79,7 @@ fn record(cluster: &Access, endpoint: &Endpoint) -> Option<Record> {
     })
 }
 
-fn nothing(cluster: &Access) -> Diagnostics {
+fn no_names_error(cluster: &Access) -> Diagnostics {
     let advertise = &cluster.external.advertise;
     let message = say!("there is no name to resolve: brokers are advertised by `{}`", advertise.word());
     let help = "clients need no change of DNS or hosts files; for names set `external.type: nodePort` and `external.advertise: name`";

@@ -5,7 +5,7 @@ use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
 /// Public suffixes, under which anyone can register names.
-const PUBLIC: [&str; 24] = [
+const PUBLIC_SUFFIXES: [&str; 24] = [
     "app", "cloud", "cn", "co", "co.uk", "com", "com.au", "com.br", "com.cn", "com.hk", "com.sg", "com.tw", "de",
     "dev", "eu", "fr", "in", "info", "io", "net", "net.cn", "org", "org.cn", "uk",
 ];
@@ -13,17 +13,18 @@ const PUBLIC: [&str; 24] = [
 /// Returns diagnostics about a cluster's names, for the commands that configure the cluster DNS.
 pub fn remarks(cluster: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &cluster.external.domain;
-    let found = if domain.is_empty() { Some(single_label(cluster)) } else { of_domain(cluster, strategy) };
-    found.into_iter().collect()
+    let diagnostics =
+        if domain.is_empty() { Some(single_label_info(cluster)) } else { check_domain(cluster, strategy) };
+    diagnostics.into_iter().collect()
 }
 
 /// Like [`remarks`], and adds the reminder from [`node_local`].
 pub fn with_node_local(cluster: &Access, strategy: Strategy) -> Diagnostics {
-    let mut found = remarks(cluster, strategy);
-    if !found.has_errors() {
-        found.push(node_local(cluster, "merge"));
+    let mut diagnostics = remarks(cluster, strategy);
+    if !diagnostics.has_errors() {
+        diagnostics.push(node_local(cluster, "merge"));
     }
-    found
+    diagnostics
 }
 
 /// General notes for a user who is about to change the cluster DNS.
@@ -45,15 +46,15 @@ pub fn node_local(cluster: &Access, command: &str) -> Diagnostic {
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
-fn of_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
+fn check_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
     let (domain, services) = (&cluster.external.domain, cluster.cluster_domain.as_str());
-    if lies_in(domain, services) {
+    if is_within(domain, services) {
         let message =
             say!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, services);
         let help = "choose a domain outside of it; Services have their names without anybody's help";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
-    if strategy == Strategy::Zone && lies_in(services, domain) {
+    if strategy == Strategy::Zone && is_within(services, domain) {
         let message = say!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, services);
         let help = "choose a longer domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
@@ -68,7 +69,7 @@ fn of_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
             "Pods of Alpine and of most images do not, macOS and desktops do; `.internal` is free for private names";
         return Some(domain.warning(code::FOREIGN_DOMAIN, message).help(help));
     }
-    if PUBLIC.iter().any(|public| domain.eq_ignore_ascii_case(public)) {
+    if PUBLIC_SUFFIXES.iter().any(|public| domain.eq_ignore_ascii_case(public)) {
         let message = say!(
             "the domain `{}` is everybody's: whoever registers the name of a broker there gets it outside",
             **domain
@@ -80,12 +81,12 @@ fn of_domain(cluster: &Access, strategy: Strategy) -> Option<Diagnostic> {
 }
 
 /// Returns true if `domain` equals `parent` or is a subdomain of it.
-fn lies_in(domain: &str, above: &str) -> bool {
-    let (domain, above) = (domain.to_ascii_lowercase(), above.to_ascii_lowercase());
-    domain.strip_suffix(&above).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+fn is_within(domain: &str, parent: &str) -> bool {
+    let (domain, parent) = (domain.to_ascii_lowercase(), parent.to_ascii_lowercase());
+    domain.strip_suffix(&parent).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
-fn single_label(cluster: &Access) -> Diagnostic {
+fn single_label_info(cluster: &Access) -> Diagnostic {
     let message =
         "names of one label are looked for in the namespace of the client first: a Service of the same name there wins";
     let help = "set `external.domain` if other namespaces have Services with such names";

@@ -6,17 +6,17 @@ use crate::diagnostic::Diagnostics;
 use crate::i18n::{Language, Said};
 
 // Instructions on where to paste the lines of each strategy.
-const HOSTS: Said = Said(
+const HOSTS_INSTRUCTIONS: Said = Said(
     "This goes into the server block that answers all other names, `.:53 {`. A server block takes one hosts\n\
      block: if there is one already, its lines go in there (`rmq coredns merge` does that).",
     "放入应答其余所有域名的 server block，即 `.:53 {`。每个 server block 只能有一个 hosts 块；\n\
      已有时请把这些行加进去（`rmq coredns merge` 会自动处理）。",
 );
-const ZONE: Said = Said(
+const ZONE_INSTRUCTIONS: Said = Said(
     "This goes beside the other server blocks, at the end of the Corefile; it is asked for these names alone.",
     "放在 Corefile 末尾，与其他 server block 并列；只用于解析下列名称。",
 );
-const REWRITE: Said = Said(
+const REWRITE_INSTRUCTIONS: Said = Said(
     "This goes into the server block that has the plugin `kubernetes`, `.:53 {`. Names lead to Services, so no\n\
      address is to be maintained; name servers then have port {}, not their node ports.",
     "放入带有 `kubernetes` 插件的 server block，即 `.:53 {`。名称指向 Service，无需维护地址；\n\
@@ -47,11 +47,11 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
     }
     let entries: Vec<String> =
         addressed(cluster)?.iter().map(|(address, record)| format!("{address} {}", record.name)).collect();
-    let mut lines = hosts(&entries);
+    let mut lines = hosts_block(&entries);
     if strategy == Strategy::Zone {
         // Other names in the domain are forwarded to the node's resolver, as they are without this block.
-        let inside = ["errors", "cache 30"].map(str::to_owned).into_iter().chain(lines);
-        lines = server_block(cluster, port, inside.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
+        let body = ["errors", "cache 30"].map(str::to_owned).into_iter().chain(lines);
+        lines = server_block(cluster, port, body.chain(["forward . /etc/resolv.conf".to_owned()]).collect())?;
     }
     Ok(Snippet { lines, entries })
 }
@@ -63,23 +63,28 @@ pub fn snippet(cluster: &Access, strategy: Strategy, port: u16) -> Result<Snippe
 /// Those of [`snippet`].
 pub fn printed(cluster: &Access, strategy: Strategy, port: u16, language: Language) -> Result<String, Diagnostics> {
     let Snippet { lines, .. } = snippet(cluster, strategy, port)?;
-    let place = match strategy {
-        Strategy::Hosts => HOSTS,
-        Strategy::Zone => ZONE,
-        Strategy::Rewrite => REWRITE,
+    let instructions = match strategy {
+        Strategy::Hosts => HOSTS_INSTRUCTIONS,
+        Strategy::Zone => ZONE_INSTRUCTIONS,
+        Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
     let name_server = records(cluster)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
-    let comments = commented(&[title(&cluster.release, language), place.with(language, &[&name_server])]);
+    let comments = commented(&[title(&cluster.release, language), instructions.with(language, &[&name_server])]);
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
 }
 
 /// Returns a `hosts` block. `fallthrough` comes last, because CoreDNS rejects addresses after it.
-fn hosts(entries: &[String]) -> Vec<String> {
+fn hosts_block(entries: &[String]) -> Vec<String> {
     block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
 }
 
 /// Returns the server block that makes `NodeLocal DNSCache` forward the names to CoreDNS at `servers`.
-pub(super) fn forwarding(cluster: &Access, port: u16, bind: &str, servers: &str) -> Result<Vec<String>, Diagnostics> {
+pub(super) fn forwarding_block(
+    cluster: &Access,
+    port: u16,
+    bind: &str,
+    servers: &str,
+) -> Result<Vec<String>, Diagnostics> {
     let bind = Some(bind).filter(|bind| !bind.is_empty()).map(|bind| format!("bind {bind}"));
     let before = ["errors", "cache 30", "reload"].map(str::to_owned);
     let after = [format!("forward . {servers} {{"), "    force_tcp".to_owned(), "}".to_owned()];
@@ -87,9 +92,9 @@ pub(super) fn forwarding(cluster: &Access, port: u16, bind: &str, servers: &str)
 }
 
 /// Returns a server block for the domain of the names. Without a domain, each name is a zone, on a line of its own.
-fn server_block(cluster: &Access, port: u16, inside: Vec<String>) -> Result<Vec<String>, Diagnostics> {
+fn server_block(cluster: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
     let keys: Vec<String> = zones(cluster)?.iter().map(|zone| format!("{zone}:{port}")).collect();
-    Ok(block(&keys.join(",\n"), inside))
+    Ok(block(&keys.join(",\n"), body))
 }
 
 /// Returns the zones to serve: the domain, or each name if there is no domain.
@@ -99,7 +104,7 @@ pub(super) fn zones(cluster: &Access) -> Result<Vec<String>, Diagnostics> {
     Ok(if domain.is_empty() { names.collect() } else { vec![domain.value.clone()] })
 }
 
-fn block(head: &str, inside: impl IntoIterator<Item = String>) -> Vec<String> {
-    let inside = inside.into_iter().map(|line| format!("    {line}"));
-    format!("{head} {{").split('\n').map(str::to_owned).chain(inside).chain(["}".to_owned()]).collect()
+fn block(head: &str, body: impl IntoIterator<Item = String>) -> Vec<String> {
+    let body = body.into_iter().map(|line| format!("    {line}"));
+    format!("{head} {{").split('\n').map(str::to_owned).chain(body).chain(["}".to_owned()]).collect()
 }

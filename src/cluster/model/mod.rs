@@ -47,8 +47,8 @@ pub struct Model {
 impl Model {
     /// Returns `label: reason` for each set of brokers whose config keys could not be checked.
     pub fn unseen(&self) -> Vec<String> {
-        let why = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
-        self.brokers.iter().filter_map(|one| Some(format!("{}: {}", one.label, why(one)?))).collect()
+        let reason = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
+        self.brokers.iter().filter_map(|brokers| Some(format!("{}: {}", brokers.label, reason(brokers)?))).collect()
     }
 }
 

@@ -11,9 +11,9 @@ impl From<&Cluster> for Model {
             accepts_data_loss: *cluster.accepts_data_loss,
             name_servers: vec![cluster.name_servers.replicas.clone()],
             registries: vec![name_servers(cluster)],
-            controllers: cluster.controllers.iter().map(|found| controllers(cluster, found)).collect(),
+            controllers: cluster.controllers.iter().map(|resolved| controllers(cluster, resolved)).collect(),
             brokers: vec![brokers(cluster)],
-            proxies: cluster.proxies.iter().map(|found| proxies(cluster, found)).collect(),
+            proxies: cluster.proxies.iter().map(|resolved| proxies(cluster, resolved)).collect(),
             nodes: cluster.nodes.iter().map(|node| node.name.value.clone()).collect(),
             groups: cluster.groups.iter().map(group).collect(),
             containers: cluster.processes().map(container).collect(),
@@ -38,78 +38,81 @@ fn brokers(cluster: &Cluster) -> Brokers {
         claim_size: brokers.claim_size.clone(),
         advertised: Ok(advertised(cluster)),
         exposure: *cluster.external.exposure,
-        teams: cluster.groups.iter().map(|group| team(cluster, group)).collect(),
+        teams: cluster.groups.iter().map(|group| broker_pods(cluster, group)).collect(),
         unknown_teams: None,
         acknowledged: Ok(cluster.into()),
     }
 }
 
-fn pods(stateful_set: &str, count: u32) -> Vec<String> {
+fn pod_names(stateful_set: &str, count: u32) -> Vec<String> {
     (0..count).map(|ordinal| naming::pod(stateful_set, ordinal)).collect()
 }
 
 /// Pins Pods to the node that their `nodeSelector` names.
-fn placed(mut team: Team, process: &Process) -> Team {
+fn apply_node_selector(mut pod_group: Team, process: &Process) -> Team {
     if let Some(node) = process.workload.node_selector.get("kubernetes.io/hostname") {
-        team.confine(std::slice::from_ref(node));
+        pod_group.confine(std::slice::from_ref(node));
     }
-    team
+    pod_group
 }
 
 /// Name servers have preferred anti-affinity, or that of the brokers when they embed the controllers.
 fn name_servers(cluster: &Cluster) -> Team {
     let name = naming::name_servers(&cluster.release.name);
-    let pods = pods(&name, *cluster.name_servers.replicas);
+    let pods = pod_names(&name, *cluster.name_servers.replicas);
     let rule =
         if cluster.has_embedded_controllers() { *cluster.brokers.anti_affinity } else { AntiAffinity::Preferred };
     let circle = (rule == AntiAffinity::Required).then(|| name.clone());
-    let team = Team { name, pods, nodes: Vec::new(), is_apart: rule != AntiAffinity::None, circle };
-    placed(team, &cluster.name_servers.process)
+    let pod_group = Team { name, pods, nodes: Vec::new(), is_apart: rule != AntiAffinity::None, circle };
+    apply_node_selector(pod_group, &cluster.name_servers.process)
 }
 
 /// Proxies depend on one node only if no other node has the same address: a shared address fails over.
-fn proxies(cluster: &Cluster, found: &crate::cluster::Proxies) -> Proxies {
-    let address = found.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
+fn proxies(cluster: &Cluster, resolved: &crate::cluster::Proxies) -> Proxies {
+    let address = resolved.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
     let entrance = nodes.next().filter(|_| nodes.next().is_none());
     let name = naming::proxies(&cluster.release.name);
-    let pods = pods(&name, *found.replicas);
+    let pods = pod_names(&name, *resolved.replicas);
     Proxies {
-        team: placed(Team { name, pods, nodes: Vec::new(), is_apart: true, circle: None }, &found.process),
+        team: apply_node_selector(
+            Team { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
+            &resolved.process,
+        ),
         entrance: entrance.map(|node| node.name.value.clone()),
     }
 }
 
-fn is_apart(cluster: &Cluster) -> bool {
+fn requires_anti_affinity(cluster: &Cluster) -> bool {
     *cluster.brokers.anti_affinity == AntiAffinity::Required
 }
 
 /// Returns the Pods of a broker group. A local volume pins a broker to its node.
-fn team(cluster: &Cluster, group: &BrokerGroup) -> Team {
+fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> Team {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let nodes = group.members.iter().filter_map(|member| cluster.nodes.get(member.node?));
-    let team = Team {
+    let pod_group = Team {
         name: group.stateful_set.clone(),
         pods: group.members.iter().map(|member| member.pod.clone()).collect(),
         nodes: nodes.filter(|_| is_pinned).map(|node| node.name.value.clone()).collect(),
-        is_apart: is_apart(cluster),
+        is_apart: requires_anti_affinity(cluster),
         circle: None,
     };
-    placed(team, &cluster.brokers.process)
+    apply_node_selector(pod_group, &cluster.brokers.process)
 }
 
 impl From<&Cluster> for Acknowledged {
     fn from(cluster: &Cluster) -> Self {
         let members = *cluster.brokers.replicas;
-        let least = match *cluster.brokers.acknowledge {
+        let min_replicas = match *cluster.brokers.acknowledge {
             Acknowledge::TwoCopies => 2,
             Acknowledge::OneCopy => 1,
         };
         match *cluster.mode {
             Mode::Dledger => Self { needs: members / 2 + 1, holders: members / 2 + 1 },
             // Every in-sync replica stores the message.
-            Mode::Controller => Self { needs: least, holders: members },
-            Mode::Replicated => Self { needs: least, holders: least },
+            Mode::Controller => Self { needs: min_replicas, holders: members },
+            Mode::Replicated => Self { needs: min_replicas, holders: min_replicas },
             Mode::Standalone => Self { needs: 1, holders: 1 },
         }
     }
@@ -125,27 +128,31 @@ fn advertised(cluster: &Cluster) -> Fact<Advertised> {
     external.advertise.clone()
 }
 
-fn controllers(cluster: &Cluster, found: &crate::cluster::Controllers) -> Controllers {
+fn controllers(cluster: &Cluster, resolved: &crate::cluster::Controllers) -> Controllers {
     let persistence = &cluster.brokers.persistence;
-    let team = Team {
-        name: found.stateful_set.clone(),
-        pods: pods(&found.stateful_set, *found.replicas),
+    let pod_group = Team {
+        name: resolved.stateful_set.clone(),
+        pods: pod_names(&resolved.stateful_set, *resolved.replicas),
         nodes: Vec::new(),
-        is_apart: is_apart(cluster),
+        is_apart: requires_anti_affinity(cluster),
         circle: None,
     };
-    let team = placed(team, found.process.as_ref().unwrap_or(&cluster.name_servers.process));
-    Controllers { replicas: found.replicas.clone(), store: Ok(persistence.with(persistence.r#type)), team }
+    let pod_group = apply_node_selector(pod_group, resolved.process.as_ref().unwrap_or(&cluster.name_servers.process));
+    Controllers {
+        replicas: resolved.replicas.clone(),
+        store: Ok(persistence.with(persistence.r#type)),
+        team: pod_group,
+    }
 }
 
 fn group(group: &BrokerGroup) -> Group {
     let label = format!("broker group {}", group.index);
-    let (peers, mark) = match &group.replication {
+    let (peers, id_prefix) = match &group.replication {
         Replication::Dledger(peers) => (Some(peers.clone()), "n"),
         Replication::Controller | Replication::Replicated | Replication::Standalone => (None, ""),
     };
     let member = |member: &crate::cluster::Member| Member {
-        id: format!("{mark}{}", member.ordinal),
+        id: format!("{id_prefix}{}", member.ordinal),
         address: Ok((member.fqdn.clone(), group.copy_port)),
     };
     let members = group.members.iter().map(member).collect();

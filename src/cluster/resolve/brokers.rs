@@ -21,15 +21,15 @@ pub(super) fn brokers(input: &Input<'_>, image: &Image, external: &External) -> 
     let broker = &input.values.broker;
     let jvm = input.jvm(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
     Brokers {
-        process: process(input, Role::Broker, image.pair(), &broker.workload, Some(jvm)),
+        process: process(input, Role::Broker, image.references(), &broker.workload, Some(jvm)),
         replicas: input.fact("broker.replicas", broker.replicas),
         acknowledge: input.fact("broker.acknowledge", broker.acknowledge),
         groups: input.fact("broker.groups", broker.groups),
         first_port: first_port(input, external),
         port_step: input.fact("broker.portStep", broker.port_step),
         group_port_stride: input.fact("broker.groupPortStride", broker.group_port_stride),
-        config: entries(input, "broker.config", &broker.config),
-        config_unchecked: entries(input, "broker.configUnchecked", &broker.config_unchecked),
+        config: config_entries(input, "broker.config", &broker.config),
+        config_unchecked: config_entries(input, "broker.configUnchecked", &broker.config_unchecked),
         persistence: input.fact("broker.persistence.type", broker.persistence.clone()),
         config_secret: broker.config_secret.clone(),
         claim_size: (broker.persistence.r#type == PersistenceType::Claim)
@@ -41,8 +41,8 @@ pub(super) fn brokers(input: &Input<'_>, image: &Image, external: &External) -> 
 }
 
 pub(super) fn groups(input: &Input<'_>, release: &Release, external: &External) -> Vec<BrokerGroup> {
-    let slots = Slots { input, release, external, first_port: *first_port(input, external) };
-    (0..input.values.broker.groups).map(|index| slots.group(index)).collect()
+    let builder = GroupBuilder { input, release, external, first_port: *first_port(input, external) };
+    (0..input.values.broker.groups).map(|index| builder.group(index)).collect()
 }
 
 fn first_port(input: &Input<'_>, external: &External) -> Fact<u32> {
@@ -57,7 +57,7 @@ fn first_port(input: &Input<'_>, external: &External) -> Fact<u32> {
     input.fact("broker.port", u32::from(port))
 }
 
-fn entries<'a>(
+fn config_entries<'a>(
     input: &Input<'_>,
     field: &str,
     config: impl IntoIterator<Item = (&'a String, &'a String)>,
@@ -73,33 +73,35 @@ fn entries<'a>(
 }
 
 /// Derives the names, ports and nodes of the brokers.
-struct Slots<'a> {
+struct GroupBuilder<'a> {
     input: &'a Input<'a>,
     release: &'a Release,
     external: &'a External,
     first_port: u32,
 }
 
-impl Slots<'_> {
+impl GroupBuilder<'_> {
     fn group(&self, index: u32) -> BrokerGroup {
         let stateful_set = naming::broker_group(&self.release.name, index);
         let overrides = self.input.values.broker.group_overrides.get(&index);
         let field = |name: &str| format!("broker.groupOverrides.{index}.{name}");
         let members: Vec<Member> =
             (0..self.input.values.broker.replicas).map(|ordinal| self.member(&stateful_set, index, ordinal)).collect();
-        let copy_port = self.copy_port(index);
+        let copy_port = self.replication_port(index);
         BrokerGroup {
             index,
-            broker_name: self.input.fact(&field("brokerName"), chosen(overrides, |o| &o.broker_name, &stateful_set)),
+            broker_name: self
+                .input
+                .fact(&field("brokerName"), override_or(overrides, |o| &o.broker_name, &stateful_set)),
             replication: match self.input.values.mode {
                 Mode::Controller => Replication::Controller,
                 Mode::Replicated => Replication::Replicated,
                 Mode::Dledger => {
-                    Replication::Dledger(self.input.block(&field("peers"), peers(overrides, &members, copy_port)))
+                    Replication::Dledger(self.input.block_fact(&field("peers"), peers(overrides, &members, copy_port)))
                 }
                 Mode::Standalone => Replication::Standalone,
             },
-            store_path: chosen(overrides, |o| &o.store_path, STORE_PATH),
+            store_path: override_or(overrides, |o| &o.store_path, STORE_PATH),
             uid: overrides.and_then(|overrides| overrides.uid).unwrap_or(ROCKETMQ_UID),
             stateful_set,
             copy_port,
@@ -109,7 +111,7 @@ impl Slots<'_> {
 
     /// Returns the replication or Raft port. On the host network, groups can share a node, so each uses its main port
     /// plus one. Otherwise all groups use the same port.
-    fn copy_port(&self, group: u32) -> u32 {
+    fn replication_port(&self, group: u32) -> u32 {
         match (*self.external.exposure, self.input.values.mode) {
             (Exposure::HostNetwork, _) => self.port(group, 0).saturating_add(1),
             (_, Mode::Dledger) => u32::from(ports::DLEDGER),
@@ -129,7 +131,7 @@ impl Slots<'_> {
             // Standalone brokers are assigned round-robin, so that a node failure affects as few as possible.
             Mode::Standalone => usize::try_from(group).ok().and_then(|group| group.checked_rem(nodes)),
         };
-        let entrance = self.entrance(&pod, node);
+        let entrance = self.external_address(&pod, node);
         Member {
             ordinal,
             advertised: match (*self.external.advertise, &entrance) {
@@ -145,7 +147,7 @@ impl Slots<'_> {
         }
     }
 
-    fn entrance(&self, pod: &str, node: Option<usize>) -> Option<Entrance> {
+    fn external_address(&self, pod: &str, node: Option<usize>) -> Option<Entrance> {
         match *self.external.exposure {
             Exposure::Inside => None,
             Exposure::NodePort | Exposure::HostNetwork => {
@@ -160,14 +162,14 @@ impl Slots<'_> {
         let (broker, exposure) = (&self.input.values.broker, &self.external.exposure);
         let group = if exposure.is_open() { group } else { 0 };
         let ordinal = if exposure.numbers_members() { ordinal } else { 0 };
-        let distance = |count: u32, step: u16| count.saturating_mul(u32::from(step));
+        let offset = |count: u32, step: u16| count.saturating_mul(u32::from(step));
         self.first_port
-            .saturating_add(distance(group, broker.group_port_stride))
-            .saturating_add(distance(ordinal, broker.port_step))
+            .saturating_add(offset(group, broker.group_port_stride))
+            .saturating_add(offset(ordinal, broker.port_step))
     }
 }
 
-fn chosen(overrides: Option<&GroupOverride>, field: fn(&GroupOverride) -> &String, default: &str) -> String {
+fn override_or(overrides: Option<&GroupOverride>, field: fn(&GroupOverride) -> &String, default: &str) -> String {
     overrides.map(field).filter(|value| !value.is_empty()).map_or_else(|| default.to_owned(), Clone::clone)
 }
 

@@ -15,7 +15,7 @@ pub(super) fn controllers(input: &Input<'_>, image: &Image, release: &Release) -
         }
         Placement::Own => {
             let jvm = input.jvm(Role::Controller, &values.jvm.heap, None, &values.jvm.options);
-            let process = process(input, Role::Controller, image.pair(), &values.workload, Some(jvm));
+            let process = process(input, Role::Controller, image.references(), &values.workload, Some(jvm));
             let replicas = input.fact("controller.replicas", values.replicas);
             (naming::controllers(&release.name), replicas, Some(process))
         }

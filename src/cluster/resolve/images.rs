@@ -7,15 +7,20 @@ use crate::rocketmq::{self, Version};
 
 /// Reports an image tag that contradicts `version`. The installation directory is named after the version, so the class
 /// path would be wrong.
-pub(super) fn other_version(input: &Input<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
+pub(super) fn check_tag_version(input: &Input<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
     let image = &input.values.image;
-    let of_tag = rocketmq::Image::of(&format!("{}:{}", image.repository, image.tag)).version()?;
-    if of_tag == version.value || !image.home.is_empty() {
+    let tag_version = rocketmq::Image::of(&format!("{}:{}", image.repository, image.tag)).version()?;
+    if tag_version == version.value || !image.home.is_empty() {
         return None;
     }
-    let message = say!("`image.tag` holds RocketMQ {}, but `version` is {}", of_tag, version.value);
-    let found = input.fact("image.tag", ()).error(code::CONTRADICTION, message).label(version.location, "the version");
-    Some(found.help(say!("set `version: {}`; for an image with RocketMQ in another folder, set `image.home`", of_tag)))
+    let message = say!("`image.tag` holds RocketMQ {}, but `version` is {}", tag_version, version.value);
+    let error = input.fact("image.tag", ()).error(code::CONTRADICTION, message).label(version.location, "the version");
+    Some(
+        error.help(say!(
+            "set `version: {}`; for an image with RocketMQ in another folder, set `image.home`",
+            tag_version
+        )),
+    )
 }
 
 pub(super) fn image(input: &Input<'_>, version: &Fact<Version>) -> Image {

@@ -5,9 +5,9 @@
 
 mod accounts;
 mod brokers;
+mod components;
 mod controllers;
 mod images;
-mod parts;
 mod release;
 mod reserved;
 mod tls;
@@ -44,7 +44,7 @@ impl<'a> Input<'a> {
     }
 
     /// Returns a [`Fact`] for a multi-line value. Diagnostics point at its key.
-    fn block<T>(&self, field: &str, value: T) -> Fact<T> {
+    fn block_fact<T>(&self, field: &str, value: T) -> Fact<T> {
         let section = self.section(field);
         Fact {
             value,
@@ -112,12 +112,12 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     };
     let patches = patch::read(loaded.tree.get("patches")).take(&mut diagnostics);
     let image = images::image(&input, &version);
-    if let Some(found) = images::other_version(&input, &version) {
-        diagnostics.push(found);
+    if let Some(error) = images::check_tag_version(&input, &version) {
+        diagnostics.push(error);
     }
     let external = external(&input);
     let mut annotations = loaded.annotations.clone();
-    annotations.retain(|name, _| is_for_all(name));
+    annotations.retain(|name, _| is_inherited(name));
     let cluster = Cluster {
         labels: loaded.labels.clone(),
         annotations,
@@ -128,21 +128,21 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         cluster_domain: input.values.dns.cluster_domain.clone(),
         dns_strategy: input.fact("dns.strategy", input.values.dns.strategy),
         nodes: nodes(&input),
-        name_servers: parts::name_servers(&input, &image, &release, &external),
+        name_servers: components::name_servers(&input, &image, &release, &external),
         controllers: controllers::controllers(&input, &image, &release),
         groups: brokers::groups(&input, &release, &external),
         brokers: brokers::brokers(&input, &image, &external),
-        proxies: parts::proxies(&input, &image, &release, &external),
+        proxies: components::proxies(&input, &image, &release, &external),
         acl: Some(&input.values.acl).filter(|acl| acl.enabled).map(|acl| input.fact("acl.enabled", acl.clone())),
         tls: tls::tls(&input, &release, &mut diagnostics),
         has_fixed_ids: input.values.pod_security.fixed_ids,
         has_network_policies: input.values.network_policy.enabled,
-        logs: parts::logs(&input),
-        console: parts::console(&input, &version),
-        metrics: parts::metrics(&input, &version),
-        monitoring: parts::monitoring(&input),
-        toolbox: parts::toolbox(&input, &image),
-        smoke_test: parts::smoke_test(&input, &image),
+        logs: components::logs(&input),
+        console: components::console(&input, &version),
+        metrics: components::metrics(&input, &version),
+        monitoring: components::monitoring(&input),
+        toolbox: components::toolbox(&input, &image),
+        smoke_test: components::smoke_test(&input, &image),
         topics: topics::topics(&input, &image),
         release,
         version,
@@ -151,7 +151,7 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
         image,
         external,
     };
-    without_address(&cluster).for_each(|finding| diagnostics.push(finding));
+    check_node_addresses(&cluster).for_each(|finding| diagnostics.push(finding));
     accounts::check(&input, &cluster.release.namespace, &mut diagnostics);
     topics::check(&input, &cluster, &mut diagnostics);
     reserved::check(&input, &cluster, &mut diagnostics);
@@ -160,11 +160,11 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
 }
 
 /// Returns false for kubectl's and kustomize's bookkeeping annotations, which must not propagate to rendered objects.
-fn is_for_all(annotation: &str) -> bool {
+fn is_inherited(annotation: &str) -> bool {
     let domain = annotation.split('/').next().unwrap_or_default();
-    let of_kustomize =
+    let kustomize_domains =
         ["config.kubernetes.io", "internal.config.kubernetes.io", "config.k8s.io", "kustomize.config.k8s.io"];
-    domain != "kubectl.kubernetes.io" && !of_kustomize.contains(&domain)
+    domain != "kubectl.kubernetes.io" && !kustomize_domains.contains(&domain)
 }
 
 fn nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
@@ -172,12 +172,12 @@ fn nodes(input: &Input<'_>) -> Fact<Vec<ClusterNode>> {
         name: input.fact(&format!("nodes[{index}].name"), node.name.clone()),
         address: input.fact(&format!("nodes[{index}].address"), node.address.clone()),
     });
-    input.block("nodes", nodes.collect())
+    input.block_fact("nodes", nodes.collect())
 }
 
 /// Reports nodes without an address when clients connect through nodes. Any node's address may be given to them, for a
 /// broker, a name server or the console.
-fn without_address(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
+fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     let nodes =
         cluster.nodes.iter().filter(|node| cluster.external.exposure.leads_to_nodes() && node.address.is_empty());
     nodes.map(|node| {
@@ -237,8 +237,8 @@ fn process(
 }
 
 fn resources(input: &Input<'_>, field: &str, resources: &values::Resources) -> Resources {
-    let amounts = |part: &str, amounts: &BTreeMap<String, Quantity>| {
-        let fact = |name: &String, amount: &Quantity| input.fact(&format!("{field}.{part}.{name}"), amount.clone());
+    let amounts = |kind: &str, amounts: &BTreeMap<String, Quantity>| {
+        let fact = |name: &String, amount: &Quantity| input.fact(&format!("{field}.{kind}.{name}"), amount.clone());
         let mut facts = BTreeMap::new();
         facts.extend(amounts.iter().map(|(name, amount)| (name.clone(), fact(name, amount))));
         facts

@@ -21,9 +21,9 @@ pub struct RequestedRelease {
 }
 
 /// A requested name or namespace, and where the request came from.
-struct Wish<'a> {
+struct Request<'a> {
     text: &'a str,
-    place: &'static str,
+    origin: &'static str,
     help: Sentence,
 }
 
@@ -33,36 +33,36 @@ impl RequestedRelease {
 
     /// Returns the namespace for objects that specify none, if the caller determines it.
     pub fn known_namespace(&self) -> Option<&str> {
-        self.namespace.as_deref().or_else(|| self.helm_wish())
+        self.namespace.as_deref().or_else(|| self.explicit_helm_namespace())
     }
 
-    fn helm_wish(&self) -> Option<&str> {
+    fn explicit_helm_namespace(&self) -> Option<&str> {
         self.helm_namespace.as_deref().filter(|text| *text != DEFAULT_NAMESPACE)
     }
 
-    fn name_wish(&self) -> Option<Wish<'_>> {
-        self.name.as_deref().map(|text| Wish::on_command_line("name", text))
+    fn name_request(&self) -> Option<Request<'_>> {
+        self.name.as_deref().map(|text| Request::on_command_line("name", text))
     }
 
     /// Returns the requested namespace. Helm strips `-n` from a plugin's arguments and always passes a namespace.
     ///
     /// Helm passes `default` if the user specified none, so that value is ignored.
-    fn namespace_wish(&self) -> Option<Wish<'_>> {
-        let given = self.namespace.as_deref().map(|text| Wish::on_command_line("namespace", text));
-        given.or_else(|| self.helm_wish().map(Wish::from_helm))
+    fn namespace_request(&self) -> Option<Request<'_>> {
+        let explicit = self.namespace.as_deref().map(|text| Request::on_command_line("namespace", text));
+        explicit.or_else(|| self.explicit_helm_namespace().map(Request::from_helm))
     }
 }
 
-impl<'a> Wish<'a> {
-    fn on_command_line(what: &str, text: &'a str) -> Self {
-        let help = say!("leave one of them out, or write the same {} in both", what);
-        Self { text, place: "on the command line", help }
+impl<'a> Request<'a> {
+    fn on_command_line(field: &str, text: &'a str) -> Self {
+        let help = say!("leave one of them out, or write the same {} in both", field);
+        Self { text, origin: "on the command line", help }
     }
 
     fn from_helm(text: &'a str) -> Self {
         let help = "give the namespace of the document to Helm with `-n`, or leave it out of the document; \
                     without `-n` Helm takes HELM_NAMESPACE or the namespace of the kube context";
-        Self { text, place: "for Helm", help: help.into() }
+        Self { text, origin: "for Helm", help: help.into() }
     }
 }
 
@@ -72,8 +72,8 @@ pub(super) fn release(
     diagnostics: &mut Diagnostics,
 ) -> Option<Release> {
     let loaded = input.loaded;
-    let name = agree("name", requested.name_wish(), loaded.name.as_ref(), RequestedRelease::DEFAULT_NAME);
-    let namespace = agree("namespace", requested.namespace_wish(), loaded.namespace.as_ref(), DEFAULT_NAMESPACE);
+    let name = reconcile("name", requested.name_request(), loaded.name.as_ref(), RequestedRelease::DEFAULT_NAME);
+    let namespace = reconcile("namespace", requested.namespace_request(), loaded.namespace.as_ref(), DEFAULT_NAMESPACE);
     let release = match (name, namespace) {
         (Ok(name), Ok(namespace)) => Release { name, namespace },
         (name, namespace) => {
@@ -81,43 +81,58 @@ pub(super) fn release(
             return None;
         }
     };
-    let found = [
+    let errors = [
         check_label("name", &release.name, loaded.name.as_ref(), true),
         check_label("namespace", &release.namespace, loaded.namespace.as_ref(), false),
         check_lengths(input, &release),
     ];
-    let sound = found.iter().all(Option::is_none);
-    found.into_iter().flatten().for_each(|finding| diagnostics.push(finding));
-    sound.then_some(release)
+    let is_valid = errors.iter().all(Option::is_none);
+    errors.into_iter().flatten().for_each(|finding| diagnostics.push(finding));
+    is_valid.then_some(release)
 }
 
-fn agree(what: &str, wish: Option<Wish<'_>>, written: Option<&Located>, default: &str) -> Result<String, Diagnostics> {
-    match (wish, written) {
-        (Some(wish), Some(written)) if wish.text != written.text => {
-            let message =
-                say!("the {} is `{}` {}, but `{}` in the document", what, wish.text, wish.place, written.text);
-            let error = Diagnostic::error(code::CONTRADICTION, message).at(written.location);
-            Err(error.path(format!("metadata.{what}")).help(wish.help).into())
+fn reconcile(
+    field: &str,
+    request: Option<Request<'_>>,
+    in_document: Option<&Located>,
+    default: &str,
+) -> Result<String, Diagnostics> {
+    match (request, in_document) {
+        (Some(request), Some(in_document)) if request.text != in_document.text => {
+            let message = say!(
+                "the {} is `{}` {}, but `{}` in the document",
+                field,
+                request.text,
+                request.origin,
+                in_document.text
+            );
+            let error = Diagnostic::error(code::CONTRADICTION, message).at(in_document.location);
+            Err(error.path(format!("metadata.{field}")).help(request.help).into())
         }
-        (Some(wish), _) => Ok(wish.text.to_owned()),
-        (None, Some(written)) => Ok(written.text.clone()),
+        (Some(request), _) => Ok(request.text.to_owned()),
+        (None, Some(in_document)) => Ok(in_document.text.clone()),
         (None, None) => Ok(default.to_owned()),
     }
 }
 
 /// Validates a DNS label. A Service name must start with a letter (RFC 1035), but a namespace need not (RFC 1123).
-fn check_label(what: &str, value: &str, written: Option<&Located>, letter_first: bool) -> Option<Diagnostic> {
+fn check_label(
+    field: &str,
+    value: &str,
+    in_document: Option<&Located>,
+    must_start_with_letter: bool,
+) -> Option<Diagnostic> {
     let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    let starts = value.starts_with(|c: char| c.is_ascii_lowercase() || (!letter_first && c.is_ascii_digit()));
+    let starts = value.starts_with(|c: char| c.is_ascii_lowercase() || (!must_start_with_letter && c.is_ascii_digit()));
     let ends = value.ends_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit());
     if value.chars().all(allowed) && starts && ends && value.len() <= naming::LABEL_LIMIT {
         return None;
     }
-    let begin = if letter_first { "a letter" } else { "a letter or digit" };
-    let shown: String = value.chars().take(naming::LABEL_LIMIT).flat_map(char::escape_debug).collect();
-    let message = match what {
-        "name" => say!("the name `{}` is not a DNS label", shown),
-        _ => say!("the namespace `{}` is not a DNS label", shown),
+    let begin = if must_start_with_letter { "a letter" } else { "a letter or digit" };
+    let excerpt: String = value.chars().take(naming::LABEL_LIMIT).flat_map(char::escape_debug).collect();
+    let message = match field {
+        "name" => say!("the name `{}` is not a DNS label", excerpt),
+        _ => say!("the namespace `{}` is not a DNS label", excerpt),
     };
     let is_file =
         Path::new(value).extension().is_some_and(|end| ["json", "yaml", "yml"].iter().any(|known| end == *known));
@@ -126,7 +141,11 @@ fn check_label(what: &str, value: &str, written: Option<&Located>, letter_first:
     } else {
         say!("use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`", begin)
     };
-    Some(Diagnostic::error(code::INVALID_NAME, message).at(written.and_then(|written| written.location)).help(help))
+    Some(
+        Diagnostic::error(code::INVALID_NAME, message)
+            .at(in_document.and_then(|in_document| in_document.location))
+            .help(help),
+    )
 }
 
 fn check_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic> {
@@ -142,7 +161,7 @@ fn check_lengths(input: &Input<'_>, release: &Release) -> Option<Diagnostic> {
     let message = say!("the name `{}` makes the {} name `{}` too long", release.name, kind, name);
     Some(
         Diagnostic::error(code::INVALID_NAME, message)
-            .at(input.loaded.name.as_ref().and_then(|written| written.location))
+            .at(input.loaded.name.as_ref().and_then(|in_document| in_document.location))
             .note(say!("a {} name may have {} characters here, this one has {}", kind, limit, name.len()))
             .help(say!("use a name that is at least {} shorter", too_long)),
     )

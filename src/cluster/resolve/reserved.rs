@@ -10,7 +10,7 @@ use crate::cluster::{Cluster, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 
 /// The names that `rmq` uses in the Pods of a component.
-struct Pod {
+struct ReservedNames {
     field: &'static str,
     container: &'static str,
     env: &'static [&'static str],
@@ -18,36 +18,36 @@ struct Pod {
     mounts: &'static [&'static str],
 }
 
-const PODS: [Pod; 9] = [
-    Pod {
+const RESERVED: [ReservedNames; 9] = [
+    ReservedNames {
         field: "namesrv",
         container: "namesrv",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "data", "logs", "tmp"],
         mounts: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/namesrv", "/home/rocketmq/logs", "/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "controller",
         container: "controller",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "logs", "tmp"],
         mounts: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/logs", "/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "broker",
         container: "broker",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "POD_IP", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "logs", "tmp"],
         mounts: &["/etc/rocketmq", "/home/rocketmq/logs", "/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "proxy",
         container: "proxy",
         env: &["TZ", "ROCKETMQ_HOME", "NAMESRV_ADDR", "CLUSTER_NAME", "REMOTING_PORT"],
         volumes: &["config", "logs", "tmp"],
         mounts: &["/etc/rocketmq", "/home/rocketmq/logs", "/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "console",
         container: "console",
         env: &[
@@ -69,7 +69,7 @@ const PODS: [Pod; 9] = [
         volumes: &["tmp", "data", "users"],
         mounts: &["/tmp", "/tmp/rocketmq-console/data", "/tmp/rocketmq-console/data/users.properties"],
     },
-    Pod {
+    ReservedNames {
         field: "metrics.exporter",
         container: "exporter",
         env: &[
@@ -82,21 +82,21 @@ const PODS: [Pod; 9] = [
         volumes: &["tmp"],
         mounts: &["/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "toolbox",
         container: "toolbox",
         env: &["TZ", "ROCKETMQ_HOME", "NAMESRV_ADDR"],
         volumes: &["rmq-scripts", "logs", "tmp"],
         mounts: &["/home/rocketmq/logs", "/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "smokeTest",
         container: "smoke-test",
         env: &["TZ", "POD_UID", "ROCKETMQ_HOME", "CLASS_PATH", "NAMESRV_ADDR", "CLUSTER_NAME", "TIMEOUT"],
         volumes: &["logs", "tmp"],
         mounts: &["/home/rocketmq/logs", "/tmp"],
     },
-    Pod {
+    ReservedNames {
         field: "topicsJob",
         container: "topics",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "BROKERS", "NAMESRV_ADDR"],
@@ -106,10 +106,10 @@ const PODS: [Pod; 9] = [
 ];
 
 /// The names of the volumes and the init container that ACL adds to a Pod.
-const OF_ACCOUNTS: &[&str] = &["credentials", "secrets"];
+const ACL_NAMES: &[&str] = &["credentials", "secrets"];
 
 /// Returns the names that a Pod also uses with TLS, or with a UID that the platform assigns.
-fn of_security(cluster: &Cluster, field: &'static str) -> Pod {
+fn security_names(cluster: &Cluster, field: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
     let env: &[&str] = match field {
         "toolbox" | "smokeTest" if has_tls || !cluster.has_fixed_ids => &["JAVA_TOOL_OPTIONS"],
@@ -118,41 +118,48 @@ fn of_security(cluster: &Cluster, field: &'static str) -> Pod {
         _ => &["TLS"],
     };
     let (volumes, mounts): (&[&str], &[&str]) = if has_tls { (&["certificate"], &["/run/tls"]) } else { (&[], &[]) };
-    Pod { field, container: "", env, volumes, mounts }
+    ReservedNames { field, container: "", env, volumes, mounts }
 }
 
 /// Reports names in the values that `rmq` or an earlier item already uses in the same Pod.
 pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    for pod in PODS {
-        let security = of_security(cluster, pod.field);
-        let joined: &[&str] = if pod.field == "toolbox" && is_joined(cluster) { &["JOINED"] } else { &[] };
-        let join: &[&str] = if pod.field == "broker" && is_joined(cluster) { &["join"] } else { &[] };
+    for names in RESERVED {
+        let security = security_names(cluster, names.field);
+        let joined: &[&str] = if names.field == "toolbox" && is_joined(cluster) { &["JOINED"] } else { &[] };
+        let join: &[&str] = if names.field == "broker" && is_joined(cluster) { &["join"] } else { &[] };
         let mut check = |lists: &[&str], key: &str, reserved: &[&[&str]]| {
-            check_names(input, pod.field, lists, key, &reserved.concat(), diagnostics);
+            check_names(input, names.field, lists, key, &reserved.concat(), diagnostics);
         };
-        check(&["extraEnv"], "name", &[pod.env, security.env, joined]);
-        check(&["extraVolumes"], "name", &[pod.volumes, security.volumes, OF_ACCOUNTS]);
-        check(&["extraVolumeMounts"], "mountPath", &[&mounts(cluster, &pod), security.mounts]);
-        check(&["initContainers", "sidecars"], "name", &[&[pod.container, "own-name"], OF_ACCOUNTS, join]);
+        check(&["extraEnv"], "name", &[names.env, security.env, joined]);
+        check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ACL_NAMES]);
+        check(&["extraVolumeMounts"], "mountPath", &[&mounts(cluster, &names), security.mounts]);
+        check(&["initContainers", "sidecars"], "name", &[&[names.container, "own-name"], ACL_NAMES, join]);
     }
-    store_paths(input, cluster, diagnostics);
+    check_store_paths(input, cluster, diagnostics);
 }
 
 fn is_joined(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
 }
 
-fn mounts<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a str> {
-    let groups = if pod.field == "broker" { cluster.groups.as_slice() } else { &[] };
+fn mounts<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<&'a str> {
+    let groups = if names.field == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
-    let own_config = (pod.field == "broker" && cluster.keeps_own_config()).then_some("/run/broker.conf");
-    pod.mounts.iter().copied().chain(stores).chain(own_config).chain([naming::JOINED_CONFIG_DIR]).collect()
+    let startup_config = (names.field == "broker" && cluster.keeps_own_config()).then_some("/run/broker.conf");
+    names.mounts.iter().copied().chain(stores).chain(startup_config).chain([naming::JOINED_CONFIG_DIR]).collect()
 }
 
 /// Reports each item of `lists` whose `key` is reserved or duplicates an earlier item.
-fn check_names(input: &Input<'_>, field: &str, lists: &[&str], key: &str, ours: &[&str], found: &mut Diagnostics) {
+fn check_names(
+    input: &Input<'_>,
+    field: &str,
+    lists: &[&str],
+    key: &str,
+    reserved: &[&str],
+    diagnostics: &mut Diagnostics,
+) {
     let mut seen = BTreeSet::new();
-    seen.extend(ours.iter().copied());
+    seen.extend(reserved.iter().copied());
     let component = input.node(field);
     for list in lists {
         let items = component.and_then(|node| node.get(list)?.as_sequence()).unwrap_or_default();
@@ -163,19 +170,19 @@ fn check_names(input: &Input<'_>, field: &str, lists: &[&str], key: &str, ours: 
                 continue;
             }
             let path = format!("{field}.{list}[{index}].{key}");
-            let owner = if ours.contains(&name) { "what `rmq` itself uses" } else { "that of an earlier item" };
+            let owner = if reserved.contains(&name) { "what `rmq` itself uses" } else { "that of an earlier item" };
             let message = say!("`{}` is `{}`, {}", path, name.escape_debug(), owner);
             let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location).path(path);
             let error = error.note("Kubernetes takes each of them once in a Pod");
-            found.push(error.help("give another one, or take the item out"));
+            diagnostics.push(error.help("give another one, or take the item out"));
         }
     }
 }
 
 /// Reports a store path that would hide another mount, or the root file system with the JVM.
-fn store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let broker = PODS.iter().find(|pod| pod.field == "broker");
-    let taken = broker.map_or(&[] as &[&str], |pod| pod.mounts);
+fn check_store_paths(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let broker = RESERVED.iter().find(|names| names.field == "broker");
+    let taken = broker.map_or(&[] as &[&str], |names| names.mounts);
     for group in &cluster.groups {
         let path = group.store_path.trim_end_matches('/');
         if path.is_empty() || taken.contains(&path) {

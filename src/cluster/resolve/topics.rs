@@ -11,7 +11,7 @@ pub(super) fn topics(input: &Input<'_>, image: &Image) -> Option<Topics> {
     let (topics, groups) = (&input.values.topics, &input.values.groups);
     let is_needed = !topics.is_empty() || !groups.is_empty();
     is_needed.then(|| Topics {
-        process: process(input, Role::Topics, image.pair(), &input.values.topics_job.workload, None),
+        process: process(input, Role::Topics, image.references(), &input.values.topics_job.workload, None),
         topics: topics.clone(),
         groups: groups.clone(),
     })
@@ -26,9 +26,9 @@ pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diag
             let error = input.invalid(&field, say!("the topic `{}` stands twice in `topics`", name));
             diagnostics.push(error.help("take one of them out"));
         }
-        if let Some(owner) = owner(cluster, name) {
+        if let Some(reserved_by) = reserved_by(cluster, name) {
             let error = input.invalid(&field, say!("RocketMQ uses the topic `{}` itself", name));
-            let note = say!("it makes a topic with the name of each {}", owner);
+            let note = say!("it makes a topic with the name of each {}", reserved_by);
             diagnostics.push(error.note(note).help("take another name"));
         }
     }
@@ -45,20 +45,20 @@ fn check_rules(input: &Input<'_>, cluster: &Cluster, topics: &[Topic], diagnosti
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
     let rules = users.flat_map(|(user, account)| account.rules.iter().enumerate().map(move |rule| (user, rule)));
     let is_known = |name: &str| ["", "*"].contains(&name) || topics.iter().any(|topic| topic.name == name);
-    for (user, (number, rule)) in rules.filter(|(_, (_, rule))| !topics.is_empty() && !is_known(&rule.topic)) {
-        let near = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
-        let help = match near {
-            Some(near) => say!("did you mean `{}`?", near),
+    for (user, (rule_index, rule)) in rules.filter(|(_, (_, rule))| !topics.is_empty() && !is_known(&rule.topic)) {
+        let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
+        let help = match suggestion {
+            Some(suggestion) => say!("did you mean `{}`?", suggestion),
             None => "add it to `topics`; if somebody else makes it, leave the rule as it is".into(),
         };
-        let field = input.fact(&format!("acl.users[{user}].rules[{number}].topic"), ());
+        let field = input.fact(&format!("acl.users[{user}].rules[{rule_index}].topic"), ());
         let message = say!("a rule is for the topic `{}`, which is not in `topics`", rule.topic);
         diagnostics.push(field.warning(code::CONTRADICTION, message).help(help));
     }
 }
 
 /// Returns the kind of object, cluster or broker group, for which RocketMQ itself creates a topic with this name.
-fn owner(cluster: &Cluster, topic: &str) -> Option<&'static str> {
+fn reserved_by(cluster: &Cluster, topic: &str) -> Option<&'static str> {
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
         return Some("cluster");
     }

@@ -7,208 +7,214 @@ use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, 
 
 /// Reports each key that has no effect, and the setting that causes this.
 pub(super) fn check(input: &Input<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let mut unused = Unused { input, values: input.values, cluster, diagnostics };
-    unused.external();
-    unused.parts();
-    unused.console();
-    unused.metrics();
-    unused.of_mode();
-    unused.overrides();
-    unused.storage();
+    let mut unused = UnusedKeys { input, values: input.values, cluster, diagnostics };
+    unused.check_external();
+    unused.check_components();
+    unused.check_console();
+    unused.check_metrics();
+    unused.check_mode();
+    unused.check_overrides();
+    unused.check_storage();
 }
 
-struct Unused<'a> {
+struct UnusedKeys<'a> {
     input: &'a Input<'a>,
     values: &'a Values,
     cluster: &'a Cluster,
     diagnostics: &'a mut Diagnostics,
 }
 
-impl Unused<'_> {
+impl UnusedKeys<'_> {
     /// Reports each of `fields` that is set.
-    fn add(&mut self, fields: &[&str], reason: &str) {
+    fn report(&mut self, fields: &[&str], reason: &str) {
         let loaded = self.input.loaded;
         for field in fields.iter().filter(|field| loaded.is_set(field)) {
-            let found = Diagnostic::info(code::IGNORED_KEY, say!("`{}` has no effect", field));
-            let found = found.at(loaded.key_location(field).or(loaded.location(field))).path(*field).note(reason);
-            self.diagnostics.push(found.help("take it out, or change what makes it ineffective"));
+            let info = Diagnostic::info(code::IGNORED_KEY, say!("`{}` has no effect", field));
+            let info = info.at(loaded.key_location(field).or(loaded.location(field))).path(*field).note(reason);
+            self.diagnostics.push(info.help("take it out, or change what makes it ineffective"));
         }
     }
 
     /// Reports every key of a section, except `enabled` and the keys in `except`.
-    fn section(&mut self, section: &str, spared: &[&str], reason: &str) {
+    fn report_section(&mut self, section: &str, except: &[&str], reason: &str) {
         let entries = self.input.node(section).and_then(|node| node.as_mapping());
         for key in entries.into_iter().flatten().map(|entry| entry.key.as_str()) {
-            if key != "enabled" && !spared.contains(&key) {
-                self.add(&[&format!("{section}.{key}")], reason);
+            if key != "enabled" && !except.contains(&key) {
+                self.report(&[&format!("{section}.{key}")], reason);
             }
         }
     }
 
-    fn external(&mut self) {
+    fn check_external(&mut self) {
         let Values { external, console, proxy, broker, nodes, .. } = self.values;
         let has = |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
         let no_balancer = external.r#type != Exposure::LoadBalancer && !has(ServiceType::LoadBalancer);
-        let is_closed = !external.r#type.leads_to_nodes() && !has(ServiceType::NodePort);
+        let has_no_node_ports = !external.r#type.leads_to_nodes() && !has(ServiceType::NodePort);
         if !external.r#type.is_open() {
-            self.add(&["broker.groupPortStride"], "with `external.type: none` every broker listens on one port");
+            self.report(&["broker.groupPortStride"], "with `external.type: none` every broker listens on one port");
         }
         if !external.r#type.numbers_members() {
-            self.add(&["broker.portStep"], "the members of a group listen on one port, each at an address of its own");
+            self.report(
+                &["broker.portStep"],
+                "the members of a group listen on one port, each at an address of its own",
+            );
         }
         if self.cluster.name_servers.first_node_port.is_none() {
-            self.add(&["namesrv.nodePort"], "no name server has a node port");
+            self.report(&["namesrv.nodePort"], "no name server has a node port");
         }
-        if is_closed {
-            self.add(&["external.nodePortRange"], "no Service has a node port");
+        if has_no_node_ports {
+            self.report(&["external.nodePortRange"], "no Service has a node port");
         }
         if no_balancer {
-            self.add(&["external.loadBalancer"], "no Service has a load balancer");
+            self.report(&["external.loadBalancer"], "no Service has a load balancer");
         }
         if *self.cluster.external.advertise != Advertised::Name {
             if no_balancer {
                 let reason = "only `external.advertise: name` puts a domain behind Pod names, and only load balancers have names in it";
-                self.add(&["external.domain"], reason);
+                self.report(&["external.domain"], reason);
             }
-            self.add(&["dns.strategy"], "only the names of `external.advertise: name` are told to the cluster DNS");
+            self.report(&["dns.strategy"], "only the names of `external.advertise: name` are told to the cluster DNS");
         }
         let is_local = broker.persistence.r#type == PersistenceType::Local;
-        if is_closed && (is_local || broker.anti_affinity == AntiAffinity::Required) {
+        if has_no_node_ports && (is_local || broker.anti_affinity == AntiAffinity::Required) {
             for index in 0..nodes.len() {
-                self.add(&[&format!("nodes[{index}].address")], "without node ports no client comes in at a node");
+                self.report(&[&format!("nodes[{index}].address")], "without node ports no client comes in at a node");
             }
-        } else if is_closed {
+        } else if has_no_node_ports {
             let reason = "without node ports, local volumes and required anti-affinity no broker belongs to a node";
-            self.add(&["nodes"], reason);
+            self.report(&["nodes"], reason);
         }
     }
 
-    fn parts(&mut self) {
+    fn check_components(&mut self) {
         let Values { proxy, acl, toolbox, tls, topics, groups, .. } = self.values;
         if !proxy.enabled {
-            self.section("proxy", &[], "`proxy.enabled` is false");
+            self.report_section("proxy", &[], "`proxy.enabled` is false");
         } else if proxy.service != ServiceType::NodePort {
-            self.add(&["proxy.nodePort", "proxy.remotingNodePort"], "only `proxy.service: NodePort` has node ports");
+            self.report(&["proxy.nodePort", "proxy.remotingNodePort"], "only `proxy.service: NodePort` has node ports");
             let reason = "only `proxy.service: NodePort` reads it; that of a load balancer stands in `external.loadBalancer.addresses`";
-            self.add(&["proxy.address"], reason);
+            self.report(&["proxy.address"], reason);
         }
         if !acl.enabled {
-            self.section("acl", &[], "`acl.enabled` is false");
+            self.report_section("acl", &[], "`acl.enabled` is false");
         }
         if !toolbox.enabled {
-            self.section("toolbox", &[], "`toolbox.enabled` is false");
+            self.report_section("toolbox", &[], "`toolbox.enabled` is false");
         }
         if !tls.enabled {
-            self.section("tls", &[], "`tls.enabled` is false");
+            self.report_section("tls", &[], "`tls.enabled` is false");
         } else if tls.issuer.is_empty() {
-            self.add(&["tls.issuerKind"], "without `tls.issuer` you make the certificate");
+            self.report(&["tls.issuerKind"], "without `tls.issuer` you make the certificate");
         }
         if self.cluster.topics.is_none() {
-            self.add(&["topicsJob"], "there are no `topics` and no `groups` for it to make");
+            self.report(&["topicsJob"], "there are no `topics` and no `groups` for it to make");
         }
         if !self.cluster.version.is_v5() {
             let reason = "RocketMQ 4 has no types of topics: each takes every message, and clients see to the order";
-            (0..topics.len()).for_each(|index| self.add(&[&format!("topics[{index}].type")], reason));
-            (0..groups.len()).for_each(|index| self.add(&[&format!("groups[{index}].ordered")], reason));
+            (0..topics.len()).for_each(|index| self.report(&[&format!("topics[{index}].type")], reason));
+            (0..groups.len()).for_each(|index| self.report(&[&format!("groups[{index}].ordered")], reason));
         }
     }
 
-    fn console(&mut self) {
+    fn check_console(&mut self) {
         let console = &self.values.console;
         if !console.enabled {
-            return self.section("console", &[], "`console.enabled` is false");
+            return self.report_section("console", &[], "`console.enabled` is false");
         }
         if console.service != ServiceType::NodePort {
-            self.add(&["console.nodePort"], "only `console.service: NodePort` has a node port");
+            self.report(&["console.nodePort"], "only `console.service: NodePort` has a node port");
         }
         if console.ingress.host.is_empty() {
             let fields = ["console.ingress.className", "console.ingress.tlsSecret", "console.ingress.annotations"];
-            self.add(&fields, "without `console.ingress.host` there is no Ingress");
+            self.report(&fields, "without `console.ingress.host` there is no Ingress");
         }
         if self.values.acl.enabled {
             let reason = "with `acl.enabled` people sign in with their accounts of RocketMQ";
-            self.add(&["console.auth.existingSecret"], reason);
+            self.report(&["console.auth.existingSecret"], reason);
         } else if !console.auth.existing_secret.is_empty() {
-            self.add(&["console.auth.open"], "with `console.auth.existingSecret` the console asks for a login");
+            self.report(&["console.auth.open"], "with `console.auth.existingSecret` the console asks for a login");
         } else if console.service == ServiceType::ClusterIp && console.ingress.host.is_empty() {
-            self.add(&["console.auth.open"], "the console asks for no login, and nobody outside reaches it");
+            self.report(&["console.auth.open"], "the console asks for no login, and nobody outside reaches it");
         }
     }
 
-    fn metrics(&mut self) {
+    fn check_metrics(&mut self) {
         let metrics = &self.values.metrics;
         if !metrics.enabled {
             // These three have their own `enabled` key, and a check rejects them if metrics are disabled.
-            self.section("metrics", &["podMonitor", "alerts", "dashboard"], "`metrics.enabled` is false");
+            self.report_section("metrics", &["podMonitor", "alerts", "dashboard"], "`metrics.enabled` is false");
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
-            self.add(&["metrics.exporter"], "brokers of this version have metrics of their own, and no exporter runs");
+            self.report(
+                &["metrics.exporter"],
+                "brokers of this version have metrics of their own, and no exporter runs",
+            );
         } else if matches!(self.cluster.metrics, Metrics::None) {
             let reason =
                 "brokers of this version have no metrics of their own: without `metrics.exporter.image` there are none";
-            self.add(&["metrics.enabled", "metrics.port", "metrics.exporter"], reason);
+            self.report(&["metrics.enabled", "metrics.port", "metrics.exporter"], reason);
         }
         if !metrics.pod_monitor.enabled {
-            self.section("metrics.podMonitor", &[], "`metrics.podMonitor.enabled` is false");
+            self.report_section("metrics.podMonitor", &[], "`metrics.podMonitor.enabled` is false");
         }
         if !metrics.alerts.enabled {
-            self.section("metrics.alerts", &[], "`metrics.alerts.enabled` is false");
+            self.report_section("metrics.alerts", &[], "`metrics.alerts.enabled` is false");
         }
         if !metrics.dashboard.enabled {
-            self.section("metrics.dashboard", &[], "`metrics.dashboard.enabled` is false");
+            self.report_section("metrics.dashboard", &[], "`metrics.dashboard.enabled` is false");
         }
     }
 
-    fn of_mode(&mut self) {
+    fn check_mode(&mut self) {
         let mode = self.values.mode;
         if mode == Mode::Standalone {
             let fields = ["broker.antiAffinity", "broker.portStep", "broker.acknowledge"];
-            self.add(&fields, "a broker without copies has no other members");
+            self.report(&fields, "a broker without copies has no other members");
         } else if mode == Mode::Dledger {
-            self.add(&["broker.acknowledge"], "a majority of the Raft group has each message");
+            self.report(&["broker.acknowledge"], "a majority of the Raft group has each message");
         }
         if mode != Mode::Controller {
-            self.add(&["controller"], "only `mode: controller` has controllers");
+            self.report(&["controller"], "only `mode: controller` has controllers");
         } else if self.cluster.has_embedded_controllers() {
             let reason = "the controllers run inside the name servers, and share their Pods and Java machines";
-            self.section("controller", &["placement", "size"], reason);
+            self.report_section("controller", &["placement", "size"], reason);
         }
         if !self.cluster.needs_coordinator() {
-            self.add(&["broker.coordinator"], "only `mode: controller` needs a container beside its brokers");
+            self.report(&["broker.coordinator"], "only `mode: controller` needs a container beside its brokers");
         } else if mode == Mode::Replicated {
             let reason = "without controllers, this container copies the positions of consumers only";
             for task in ["election", "copying", "masters", "epochs"] {
-                self.add(&[&format!("broker.coordinator.{task}")], reason);
+                self.report(&[&format!("broker.coordinator.{task}")], reason);
             }
         }
     }
 
-    fn overrides(&mut self) {
+    fn check_overrides(&mut self) {
         for index in self.values.broker.group_overrides.keys() {
             let group = format!("broker.groupOverrides.{index}");
             if self.values.mode != Mode::Dledger {
-                self.add(&[&format!("{group}.peers")], "only Raft groups have a list of peers");
+                self.report(&[&format!("{group}.peers")], "only Raft groups have a list of peers");
             }
             if !self.values.pod_security.fixed_ids {
                 let reason = "with `podSecurity.fixedIds: false` the platform gives Pods their user";
-                self.add(&[&format!("{group}.uid")], reason);
+                self.report(&[&format!("{group}.uid")], reason);
             }
             if *index >= self.values.broker.groups {
-                self.add(&[&group], "there is no group with this index");
+                self.report(&[&group], "there is no group with this index");
             }
         }
     }
 
-    fn storage(&mut self) {
+    fn check_storage(&mut self) {
         let kind = self.values.broker.persistence.r#type;
         if !matches!(kind, PersistenceType::Claim | PersistenceType::Local) {
-            self.add(&["broker.persistence.size"], "only a claim or a local volume has a size");
+            self.report(&["broker.persistence.size"], "only a claim or a local volume has a size");
         }
         if kind != PersistenceType::Claim {
             let reason = "only `broker.persistence.type: claim` has a storage class";
-            self.add(&["broker.persistence.storageClass"], reason);
+            self.report(&["broker.persistence.storageClass"], reason);
         }
         if matches!(kind, PersistenceType::Claim | PersistenceType::EmptyDir) {
-            self.add(&["broker.persistence.path"], "only a local volume or a host path lies at a path of the node");
+            self.report(&["broker.persistence.path"], "only a local volume or a host path lies at a path of the node");
         }
     }
 }

@@ -7,31 +7,31 @@ use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 
 pub(super) fn version(input: &Input<'_>) -> Report<(Fact<Version>, KnownKeys)> {
-    let written = input.fact("version", input.values.version.as_str());
-    let Some(version) = Version::parse(&written) else {
-        let error = written.error(code::UNKNOWN_VERSION, say!("`{}` is not a RocketMQ version", written.value));
+    let requested = input.fact("version", input.values.version.as_str());
+    let Some(version) = Version::parse(&requested) else {
+        let error = requested.error(code::UNKNOWN_VERSION, say!("`{}` is not a RocketMQ version", requested.value));
         let help = "write it with three numbers, such as `4.9.7`; a suffix belongs into `image.tag`";
         return Report::failed(error.help(help));
     };
-    let (table, remark) = match keys::for_version(version) {
+    let (table, diagnostic) = match keys::for_version(version) {
         TableMatch::Exact(table) => (table, None),
         TableMatch::Older { table, .. } => {
             let message = say!("the keys of RocketMQ {} are not known one by one", version);
             let note = say!("those of {} are used, and a key that it does not know is only a warning", table.version());
             let help = "check new keys against the release notes of that version";
-            (table, Some(written.info(code::VERSION_BETWEEN_TABLES, message).note(note).help(help)))
+            (table, Some(requested.info(code::VERSION_BETWEEN_TABLES, message).note(note).help(help)))
         }
         TableMatch::Newest(table) => {
             let message = say!("RocketMQ {} is newer than this version of `rmq`", version);
             let note = say!("it is treated as {}, the newest known version", table.version());
             let help = "look for a newer `rmq`, and check `broker.config` against the release notes";
-            (table, Some(written.warning(code::VERSION_BETWEEN_TABLES, message).note(note).help(help)))
+            (table, Some(requested.warning(code::VERSION_BETWEEN_TABLES, message).note(note).help(help)))
         }
         TableMatch::TooOld { nearest } | TableMatch::TooNew { nearest } => {
-            let error = written.error(code::UNKNOWN_VERSION, say!("RocketMQ {} is not known", version));
+            let error = requested.error(code::UNKNOWN_VERSION, say!("RocketMQ {} is not known", version));
             return Report::failed(error.help(say!("set `version: {}`, the nearest known one", nearest)));
         }
     };
-    let keys = KnownKeys { table, exact: remark.is_none() };
-    Report::done((written.with(version), keys)).after(remark.into_iter().collect())
+    let keys = KnownKeys { table, exact: diagnostic.is_none() };
+    Report::done((requested.with(version), keys)).after(diagnostic.into_iter().collect())
 }

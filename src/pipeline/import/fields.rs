@@ -3,31 +3,31 @@
 use std::collections::BTreeMap;
 use std::mem;
 
-use super::item::{Item, Shape};
+use super::item::{Content, Item};
 use super::reasons::Reason;
-use super::remarks::{Remarks, first_word};
+use super::warnings::{Warnings, first_word};
 
 /// A mapping that is being read. Dropping it reports the remaining entries and the duplicated keys.
 pub(super) struct Fields<'a> {
     /// The name of the mapping in messages.
     pub(super) owner: String,
-    pub(super) remarks: &'a mut Remarks,
+    pub(super) warnings: &'a mut Warnings,
     entries: BTreeMap<String, Item>,
     overridden: Vec<(String, Item)>,
 }
 
 impl<'a> Fields<'a> {
     /// Opens a mapping, or reports that the item is not one. The last of two equal keys wins, as in RocketMQ.
-    pub(super) fn open(item: Item, owner: &str, remarks: &'a mut Remarks) -> Option<Self> {
-        let Shape::Map(written) = item.shape else {
-            remarks.add_with(Reason::WrongShape, owner, &item.place.to_string());
+    pub(super) fn open(item: Item, owner: &str, warnings: &'a mut Warnings) -> Option<Self> {
+        let Content::Map(written) = item.content else {
+            warnings.add_with(Reason::WrongShape, owner, &item.location.to_string());
             return None;
         };
         let (mut entries, mut overridden) = (BTreeMap::new(), Vec::new());
         for (key, value) in written {
             overridden.extend(entries.insert(key.clone(), value).map(|earlier| (key, earlier)));
         }
-        Some(Self { owner: owner.to_owned(), remarks, entries, overridden })
+        Some(Self { owner: owner.to_owned(), warnings, entries, overridden })
     }
 
     /// Takes an entry. The caller must import it or report it.
@@ -36,35 +36,35 @@ impl<'a> Fields<'a> {
     }
 
     /// Takes an entry for which null, `""`, `[]` and `{}` all mean that it is unset.
-    pub(super) fn take_filled(&mut self, key: &str) -> Option<Item> {
+    pub(super) fn take_non_empty(&mut self, key: &str) -> Option<Item> {
         self.take(key).filter(|item| !item.is_empty())
     }
 
     /// Takes an entry that is a mapping itself, and returns all entries of that mapping.
     pub(super) fn take_table(&mut self, key: &str) -> BTreeMap<String, Item> {
-        let Some(item) = self.take_filled(key) else { return BTreeMap::new() };
-        let table = Fields::open(item, &format!("{}: {key}", self.owner), self.remarks);
+        let Some(item) = self.take_non_empty(key) else { return BTreeMap::new() };
+        let table = Fields::open(item, &format!("{}: {key}", self.owner), self.warnings);
         table.map(|mut table| mem::take(&mut table.entries)).unwrap_or_default()
     }
 
     /// Takes a setting that the values cannot express, and reports it unless it has RocketMQ's default.
-    pub(super) fn expect(&mut self, key: &str, default: &str, reason: Reason) {
-        if let Some(item) = self.take(key).filter(|item| !item.means(default)) {
-            self.report(reason, &format!("{key}: {}", item.shown()));
+    pub(super) fn expect_default(&mut self, key: &str, default: &str, reason: Reason) {
+        if let Some(item) = self.take(key).filter(|item| !item.is_equivalent_to(default)) {
+            self.report(reason, &format!("{key}: {}", item.display_value()));
         }
     }
 
     /// Takes a boolean that is false by default. Any other value is reported.
-    pub(super) fn take_flag(&mut self, key: &str, reason: Reason) -> bool {
+    pub(super) fn take_bool(&mut self, key: &str, reason: Reason) -> bool {
         let Some(item) = self.take(key) else { return false };
-        item.flag().unwrap_or_else(|| {
-            self.report(reason, &format!("{key}: {}", item.shown()));
+        item.as_bool().unwrap_or_else(|| {
+            self.report(reason, &format!("{key}: {}", item.display_value()));
             false
         })
     }
 
     pub(super) fn report(&mut self, reason: Reason, detail: &str) {
-        self.remarks.add_with(reason, &self.owner, detail);
+        self.warnings.add_with(reason, &self.owner, detail);
     }
 }
 
@@ -75,7 +75,7 @@ impl Drop for Fields<'_> {
         for (reason, (key, item)) in unknown.chain(overridden) {
             // In `{secretKey: ab,cd}`, the end of the password is a key without a value.
             let key = if item.is_null() { String::new() } else { first_word(&key) + ", " };
-            self.report(reason, &format!("{key}{}", item.place));
+            self.report(reason, &format!("{key}{}", item.location));
         }
     }
 }

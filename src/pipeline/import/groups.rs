@@ -5,10 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::fields::Fields;
-use super::item::{Item, Shape};
+use super::item::{Content, Item};
 use super::reasons::Reason;
-use super::remarks::Remarks;
 use super::system;
+use super::warnings::Warnings;
 use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 
@@ -33,65 +33,70 @@ pub(super) struct Groups {
 }
 
 impl Groups {
-    /// Takes the groups from the top level of a document. `is_export` is true for the output of `mqadmin exportMetadata`.
+    /// Takes the groups from the top level of a document. `is_export` is true for the output of
+    /// `mqadmin exportMetadata`.
     pub(super) fn read(&mut self, document: &mut Fields<'_>, is_export: bool) {
         for (name, item) in document.take_table("subscriptionGroupTable") {
             if !system::is_group(&name) {
-                self.add(&name, item, is_export, document.remarks);
+                self.add(&name, item, is_export, document.warnings);
             }
         }
         for (name, topics) in document.take_table("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
-            let topics = match &topics.shape {
-                Shape::Map(bans) => {
+            let topics = match &topics.content {
+                Content::Map(bans) => {
                     bans.iter().filter(|(_, bits)| bits.count() != Some(0)).map(|ban| &*ban.0).collect()
                 }
-                _ => vec![topics.shown()],
+                _ => vec![topics.display_value()],
             };
             for topic in topics {
-                document.remarks.add_with(Reason::GroupBlocked, &name, &format!("forbiddenTable: {topic}"));
+                document.warnings.add_with(Reason::GroupBlocked, &name, &format!("forbiddenTable: {topic}"));
                 self.blocked.insert(name.clone());
             }
         }
     }
 
-    fn add(&mut self, name: &str, item: Item, is_export: bool, remarks: &mut Remarks) {
-        let Some(mut fields) = Fields::open(item, name, remarks) else { return };
+    fn add(&mut self, name: &str, item: Item, is_export: bool, warnings: &mut Warnings) {
+        let Some(mut fields) = Fields::open(item, name, warnings) else { return };
         for (key, default) in DEFAULTS.into_iter().chain([("groupName", name)]) {
-            fields.expect(key, default, Reason::GroupSetting);
+            fields.expect_default(key, default, Reason::GroupSetting);
         }
-        fields.expect("retryQueueNums", "1", if is_export { Reason::RetryQueues } else { Reason::GroupSetting });
-        if let Some(item) = fields.take("consumeEnable").filter(|item| item.flag() != Some(true)) {
-            fields.report(Reason::GroupBlocked, &format!("consumeEnable: {}", item.shown()));
+        fields.expect_default(
+            "retryQueueNums",
+            "1",
+            if is_export { Reason::RetryQueues } else { Reason::GroupSetting },
+        );
+        if let Some(item) = fields.take("consumeEnable").filter(|item| item.as_bool() != Some(true)) {
+            fields.report(Reason::GroupBlocked, &format!("consumeEnable: {}", item.display_value()));
             self.blocked.insert(name.to_owned());
         }
         for (key, item) in fields.take_table("groupRetryPolicy") {
             let is_default = item.is_null() || key == "type" && item.text() == Some("CUSTOMIZED");
             if !is_default {
-                fields.report(Reason::GroupSetting, &format!("groupRetryPolicy.{key}: {}", item.shown()));
+                fields.report(Reason::GroupSetting, &format!("groupRetryPolicy.{key}: {}", item.display_value()));
             }
         }
         for (key, item) in fields.take_table("attributes") {
-            fields.report(Reason::GroupSetting, &format!("{key}={}", item.shown()));
+            fields.report(Reason::GroupSetting, &format!("{key}={}", item.display_value()));
         }
-        if fields.take_filled("subscriptionDataSet").is_some() {
+        if fields.take_non_empty("subscriptionDataSet").is_some() {
             fields.report(Reason::GroupSetting, "subscriptionDataSet");
         }
-        let is_ordered = fields.take_flag("consumeMessageOrderly", Reason::GroupSetting);
+        let is_ordered = fields.take_bool("consumeMessageOrderly", Reason::GroupSetting);
         if *self.ordered.entry(name.to_owned()).or_insert(is_ordered) != is_ordered {
             fields.report(Reason::BrokersDiffer, "consumeMessageOrderly");
         }
     }
 
-    pub(super) fn values(self, remarks: &mut Remarks) -> Vec<Value> {
-        let mut rows = Vec::new();
+    pub(super) fn values(self, warnings: &mut Warnings) -> Vec<Value> {
+        let mut items = Vec::new();
         for (name, is_ordered) in self.ordered.into_iter().filter(|(name, _)| !self.blocked.contains(name)) {
             if format::CONSUMER_GROUP.accepts(&name) {
                 let ordered = if is_ordered { true.into() } else { Value::Null };
-                rows.push(mapping([("name", name.into()), ("ordered", ordered)]));
+                items.push(mapping([("name", name.into()), ("ordered", ordered)]));
             } else {
-                remarks.add(Reason::GroupName, &name);
+                warnings.add(Reason::GroupName, &name);
             }
         }
-        rows
+        items
     }
 }

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 /// A line of an input file.
 #[derive(Clone, Debug)]
-pub(super) struct Place {
+pub(super) struct FileLine {
     pub(super) file: Rc<str>,
     pub(super) line: usize,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for FileLine {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}:{}", self.file, self.line)
     }
@@ -19,12 +19,12 @@ impl fmt::Display for Place {
 /// A value, with the line of its key if it has one.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
-    pub(super) place: Place,
-    pub(super) shape: Shape,
+    pub(super) location: FileLine,
+    pub(super) content: Content,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Shape {
+pub(super) enum Content {
     Null,
     Quoted(String),
     /// An unquoted scalar. A YAML loader may convert it to a number, a boolean or a date.
@@ -35,7 +35,7 @@ pub(super) enum Shape {
     Opaque,
 }
 
-impl Shape {
+impl Content {
     pub(super) fn unquoted(text: &str) -> Self {
         if matches!(text, "" | "~" | "null" | "Null" | "NULL") { Self::Null } else { Self::Plain(text.to_owned()) }
     }
@@ -44,8 +44,8 @@ impl Shape {
 impl Item {
     /// Returns the text of a scalar as it is written.
     pub(super) fn text(&self) -> Option<&str> {
-        match &self.shape {
-            Shape::Quoted(text) | Shape::Plain(text) => Some(text),
+        match &self.content {
+            Content::Quoted(text) | Content::Plain(text) => Some(text),
             _ => None,
         }
     }
@@ -58,15 +58,15 @@ impl Item {
     }
 
     /// Returns true if this is the given text, or the same number or boolean in another spelling.
-    pub(super) fn means(&self, text: &str) -> bool {
+    pub(super) fn is_equivalent_to(&self, text: &str) -> bool {
         self.text() == Some(text)
             || self.count().is_some_and(|count| count.to_string() == text)
-            || self.flag().is_some_and(|flag| flag.to_string() == text)
+            || self.as_bool().is_some_and(|flag| flag.to_string() == text)
     }
 
     /// Returns a boolean in the spellings that all of RocketMQ's loaders accept.
-    pub(super) fn flag(&self) -> Option<bool> {
-        let is_plain = matches!(self.shape, Shape::Plain(_));
+    pub(super) fn as_bool(&self) -> Option<bool> {
+        let is_plain = matches!(self.content, Content::Plain(_));
         match self.text()? {
             text if text.eq_ignore_ascii_case("true") => Some(true),
             text if text.eq_ignore_ascii_case("false") => Some(false),
@@ -76,22 +76,22 @@ impl Item {
     }
 
     pub(super) fn is_null(&self) -> bool {
-        matches!(self.shape, Shape::Null)
+        matches!(self.content, Content::Null)
     }
 
     /// Returns true for null, an empty string and an empty collection.
     pub(super) fn is_empty(&self) -> bool {
-        match &self.shape {
-            Shape::Null => true,
-            Shape::Quoted(text) | Shape::Plain(text) => text.is_empty(),
-            Shape::List(items) => items.is_empty(),
-            Shape::Map(entries) => entries.is_empty(),
-            Shape::Opaque => false,
+        match &self.content {
+            Content::Null => true,
+            Content::Quoted(text) | Content::Plain(text) => text.is_empty(),
+            Content::List(items) => items.is_empty(),
+            Content::Map(entries) => entries.is_empty(),
+            Content::Opaque => false,
         }
     }
 
     /// Returns the value for a message. Never call it for an ACL file, where any value may be a password.
-    pub(super) fn shown(&self) -> &str {
+    pub(super) fn display_value(&self) -> &str {
         self.text().unwrap_or(if self.is_null() { "null" } else { "…" })
     }
 }

@@ -1,7 +1,7 @@
 //! Converts the topics, consumer groups and accounts of another RocketMQ cluster to values.
 //!
-//! It reads what RocketMQ itself writes: the output of `mqadmin exportMetadata`, the files in the store of a broker, and
-//! `plain_acl.yml`.
+//! It reads what RocketMQ itself writes: the output of `mqadmin exportMetadata`, the files in the store of a broker,
+//! and `plain_acl.yml`.
 //!
 //! **Invariants:**
 //!
@@ -15,9 +15,9 @@ mod groups;
 mod item;
 mod read;
 mod reasons;
-mod remarks;
 mod system;
 mod topics;
+mod warnings;
 
 use std::collections::BTreeSet;
 
@@ -27,10 +27,10 @@ use crate::yaml::{Node, Value, list, mapping, write};
 use accounts::Accounts;
 use fields::Fields;
 use groups::Groups;
-use item::{Item, Shape};
+use item::{Content, Item};
 use reasons::Reason;
-use remarks::Remarks;
 use topics::Topics;
+use warnings::Warnings;
 
 /// A file must have one of these top-level keys.
 const SECTIONS: [&str; 4] = ["topicConfigTable", "subscriptionGroupTable", "accounts", "globalWhiteRemoteAddresses"];
@@ -50,32 +50,32 @@ pub struct Imported {
 ///
 /// # Diagnostics
 ///
-/// RMQ001 and RMQ008 for files that cannot be read, RMQ016 if `release` cannot start the name of a Secret, and RMQ045 for
-/// every entry that is not imported exactly.
+/// RMQ001 and RMQ008 for files that cannot be read, RMQ016 if `release` cannot start the name of a Secret, and RMQ045
+/// for every entry that is not imported exactly.
 pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Imported> {
-    let (mut all, mut remarks, mut found) = (All::default(), Remarks::default(), Diagnostics::new());
+    let (mut importer, mut warnings, mut diagnostics) = (Importer::default(), Warnings::default(), Diagnostics::new());
     for file in files {
-        if let Err(errors) = all.read(sources, *file, &mut remarks) {
-            found.extend(errors);
+        if let Err(errors) = importer.read(sources, *file, &mut warnings) {
+            diagnostics.extend(errors);
         }
     }
     if let Err(error) = accounts::check_release(release) {
-        found.extend(error);
+        diagnostics.extend(error);
     }
-    if found.has_errors() {
-        return Report::failed(found);
+    if diagnostics.has_errors() {
+        return Report::failed(diagnostics);
     }
-    let topics = all.topics.values(release, &mut remarks);
-    let groups = all.groups.values(&mut remarks);
-    let (acl, secrets) = all.accounts.values(release, [names(&topics), names(&groups)], &mut remarks);
+    let topics = importer.topics.values(release, &mut warnings);
+    let groups = importer.groups.values(&mut warnings);
+    let (acl, secrets) = importer.accounts.values(release, [names(&topics), names(&groups)], &mut warnings);
     let sections = [("topics", list_or_null(topics)), ("groups", list_or_null(groups)), ("acl", acl)];
     let is_empty = sections.iter().all(|(_, section)| *section == Value::Null);
     let values = if is_empty { String::new() } else { write::document(&Node::generated(mapping(sections))) };
-    Report::done(Imported { values: values + &remarks.comments(), secrets }).after(remarks.findings())
+    Report::done(Imported { values: values + &warnings.comments(), secrets }).after(warnings.findings())
 }
 
 #[derive(Default)]
-struct All<'a> {
+struct Importer<'a> {
     topics: Topics,
     groups: Groups,
     accounts: Accounts,
@@ -83,20 +83,20 @@ struct All<'a> {
     seen: BTreeSet<&'a str>,
 }
 
-impl<'a> All<'a> {
-    fn read(&mut self, sources: &'a Sources, file: SourceId, remarks: &mut Remarks) -> Result<(), Diagnostics> {
+impl<'a> Importer<'a> {
+    fn read(&mut self, sources: &'a Sources, file: SourceId, warnings: &mut Warnings) -> Result<(), Diagnostics> {
         let documents = read::documents(sources, file)?;
-        if !documents.iter().any(|(document, _)| SECTIONS.iter().any(|key| has(document, key))) {
-            return Err(unknown(sources, file).into());
+        if !documents.iter().any(|(document, _)| SECTIONS.iter().any(|key| has_key(document, key))) {
+            return Err(unrecognized_file_error(sources, file).into());
         }
         for (document, text) in documents.into_iter().filter(|(document, _)| !document.is_null()) {
-            let place = document.place.clone();
+            let location = document.location.clone();
             let text = text.trim().trim_start_matches("---").trim_start();
-            if has(&document, "topicConfigTable") && !self.seen.insert(text) {
-                remarks.add(Reason::RepeatedInput, &place.to_string());
+            if has_key(&document, "topicConfigTable") && !self.seen.insert(text) {
+                warnings.add(Reason::RepeatedInput, &location.to_string());
             }
-            let is_export = has(&document, "exportTime");
-            let Some(mut fields) = Fields::open(document, &place.file, remarks) else { continue };
+            let is_export = has_key(&document, "exportTime");
+            let Some(mut fields) = Fields::open(document, &location.file, warnings) else { continue };
             for key in BOOKKEEPING {
                 fields.take(key);
             }
@@ -108,11 +108,12 @@ impl<'a> All<'a> {
     }
 }
 
-fn has(document: &Item, key: &str) -> bool {
-    matches!(&document.shape, Shape::Map(entries) if entries.iter().any(|(name, item)| name == key && !item.is_null()))
+fn has_key(document: &Item, key: &str) -> bool {
+    let Content::Map(entries) = &document.content else { return false };
+    entries.iter().any(|(name, item)| name == key && !item.is_null())
 }
 
-fn unknown(sources: &Sources, file: SourceId) -> Diagnostic {
+fn unrecognized_file_error(sources: &Sources, file: SourceId) -> Diagnostic {
     let name = sources.get(file).map_or("", |source| source.name.as_str());
     Diagnostic::error(code::WRONG_KIND, say!("`{}` holds neither topics nor consumer groups nor accounts", name))
         .help("give metadata.json as `mqadmin exportMetadata` writes it, topics.json, subscriptionGroup.json or plain_acl.yml")

@@ -41,7 +41,7 @@ reasons! {
     Password:
         "accounts are left out because their password is missing or unsupported",
         "use 1 to 64 ASCII characters without spaces, quotes or backslashes";
-    Retyped:
+    ImplicitlyTyped:
         "unquoted credentials are imported as written, but RocketMQ up to 5.1.0 may read them as a number, boolean or date",
         "check which text the clients send, put that text in quotes, and import again";
     DuplicateAccount:
@@ -50,7 +50,7 @@ reasons! {
     NoAdmin:
         "no account can become the administrator, so this Secret is missing",
         "create it with the keys `username` and `password`; for a move, the old brokers must accept this account as an administrator";
-    FurtherAdmin:
+    AdditionalAdmin:
         "the values support one administrator, so these accounts can only produce and consume",
         "to restore `admin: true`, run `mqadmin updateUser -t Super` on the new cluster";
     RestrictedAdmin:
@@ -80,7 +80,7 @@ reasons! {
     TopicName:
         "topics are left out because their name is unsupported or reserved in the new cluster",
         "create them with `mqadmin updateTopic`, or rename them in your applications";
-    TopicClosed:
+    TopicInaccessible:
         "topics are left out because their `perm` and queue counts allow neither producing nor consuming",
         "if you still need them, add them to `topics`";
     PermissionBits:

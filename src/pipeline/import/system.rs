@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::item::{Item, Shape};
+use super::item::{Content, Item};
 
 /// The default of `brokerClusterName`, and of `clusterName` in the values.
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
@@ -99,6 +99,6 @@ fn identify<'a>(
 }
 
 fn count(topic: &Item, key: &str) -> Option<i64> {
-    let Shape::Map(entries) = &topic.shape else { return None };
+    let Content::Map(entries) = &topic.content else { return None };
     entries.iter().rfind(|(name, _)| name == key)?.1.count()
 }

@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 use super::fields::Fields;
 use super::item::Item;
 use super::reasons::Reason;
-use super::remarks::Remarks;
 use super::system::{self, DEFAULT_CLUSTER, REPLY_SUFFIX, RETRY_PREFIX};
+use super::warnings::Warnings;
 use crate::cluster::naming;
 use crate::values::schema::format;
 use crate::values::{MessageType, TopicAccess};
 use crate::yaml::{Value, mapping};
 
-const MOST_QUEUES: i64 = 1024;
+const MAX_QUEUES: i64 = 1024;
 const READ: i64 = 4;
 const WRITE: i64 = 2;
 const BOTH: i64 = READ | WRITE;
@@ -42,49 +42,49 @@ impl Topics {
         let system = system::topics(&table);
         for (name, item) in table.into_iter().filter(|(name, _)| !system.contains(name)) {
             if let Some(group) = name.strip_prefix("%DLQ%") {
-                document.remarks.add(Reason::DeadLetters, group);
+                document.warnings.add(Reason::DeadLetters, group);
             } else if name == "RMQ_SYS_TRACE_TOPIC" {
-                document.remarks.add(Reason::Tracing, &name);
-            } else if let Some(topic) = Topic::read(&name, item, document.remarks) {
+                document.warnings.add(Reason::Tracing, &name);
+            } else if let Some(topic) = Topic::read(&name, item, document.warnings) {
                 self.0.entry(name).or_default().push(topic);
             }
         }
         for key in ["topicQueueMappingDetailMap", "topicQueueMappingInfoMap"] {
             for name in document.take_table(key).keys() {
-                document.remarks.add(Reason::StaticTopic, name);
+                document.warnings.add(Reason::StaticTopic, name);
             }
         }
     }
 
-    pub(super) fn values(self, release: &str, remarks: &mut Remarks) -> Vec<Value> {
+    pub(super) fn values(self, release: &str, warnings: &mut Warnings) -> Vec<Value> {
         let reply = format!("{DEFAULT_CLUSTER}{REPLY_SUFFIX}");
         let reserved = [DEFAULT_CLUSTER, &reply, &naming::broker_group(release, 0)];
-        let mut rows = Vec::new();
+        let mut items = Vec::new();
         for (name, brokers) in &self.0 {
             if name.starts_with(RETRY_PREFIX) {
                 // The broker creates a retry topic, with both permissions, when the consumer group connects.
                 if let Some(topic) = brokers.iter().find(|topic| topic.permission != BOTH) {
-                    remarks.add_with(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
+                    warnings.add_with(Reason::TopicSetting, name, &format!("perm: {}", topic.permission));
                 }
             } else if !format::TOPIC.accepts(name) || reserved.contains(&name.as_str()) {
-                remarks.add(Reason::TopicName, name);
+                warnings.add(Reason::TopicName, name);
             } else {
-                rows.extend(row(name, brokers, remarks));
+                items.extend(to_value(name, brokers, warnings));
             }
         }
-        rows
+        items
     }
 }
 
 impl Topic {
-    fn read(name: &str, item: Item, remarks: &mut Remarks) -> Option<Self> {
-        let mut fields = Fields::open(item, name, remarks)?;
+    fn read(name: &str, item: Item, warnings: &mut Warnings) -> Option<Self> {
+        let mut fields = Fields::open(item, name, warnings)?;
         for (key, default) in [("topicName", name), ("topicFilterType", "SINGLE_TAG"), ("topicSysFlag", "0")] {
-            fields.expect(key, default, Reason::TopicSetting);
+            fields.expect_default(key, default, Reason::TopicSetting);
         }
-        if fields.take_flag("order", Reason::TopicSetting) {
+        if fields.take_bool("order", Reason::TopicSetting) {
             fields.report(Reason::TopicSetting, "order: true");
-            fields.remarks.add(Reason::MessageOrder, name);
+            fields.warnings.add(Reason::MessageOrder, name);
         }
         Some(Self {
             read_queues: queues(&mut fields, "readQueueNums"),
@@ -98,7 +98,7 @@ impl Topic {
 fn queues(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
     let item = fields.take(key)?;
     if item.count().is_none() {
-        fields.report(Reason::TopicSetting, &format!("{key}: {}", item.shown()));
+        fields.report(Reason::TopicSetting, &format!("{key}: {}", item.display_value()));
     }
     item.count()
 }
@@ -106,7 +106,7 @@ fn queues(fields: &mut Fields<'_>, key: &str) -> Option<i64> {
 /// Returns the read and write bits of `perm`. An unreadable value permits nothing.
 fn permission(fields: &mut Fields<'_>) -> i64 {
     let Some(item) = fields.take("perm") else { return BOTH };
-    let detail = format!("perm: {}", item.shown());
+    let detail = format!("perm: {}", item.display_value());
     let Some(bits) = item.count().filter(|bits| *bits < 16) else {
         fields.report(Reason::TopicSetting, &detail);
         return 0;
@@ -121,13 +121,13 @@ fn permission(fields: &mut Fields<'_>) -> i64 {
 fn attributes(fields: &mut Fields<'_>) -> MessageType {
     let mut kind = MessageType::Normal;
     for (key, item) in fields.take_table("attributes") {
-        let detail = format!("{key}={}", item.shown());
+        let detail = format!("{key}={}", item.display_value());
         if key == "message.type" {
-            match MessageType::parse(&item.shown().to_ascii_lowercase()) {
+            match MessageType::parse(&item.display_value().to_ascii_lowercase()) {
                 Some(known) => kind = known,
                 None => fields.report(Reason::MessageType, &detail),
             }
-        } else if !DEFAULT_ATTRIBUTES.contains(&(&key, item.shown())) {
+        } else if !DEFAULT_ATTRIBUTES.contains(&(&key, item.display_value())) {
             fields.report(Reason::TopicSetting, &detail);
         }
     }
@@ -135,14 +135,14 @@ fn attributes(fields: &mut Fields<'_>) -> MessageType {
 }
 
 /// Returns the values of a topic. It gets the queues of all brokers, and the permissions that all of them grant.
-fn row(name: &str, brokers: &[Topic], remarks: &mut Remarks) -> Option<Value> {
+fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Value> {
     let first = brokers.first()?;
     for other in brokers {
         if other.permission != first.permission {
-            remarks.add_with(Reason::BrokersDiffer, name, "perm");
+            warnings.add_with(Reason::BrokersDiffer, name, "perm");
         }
         if other.kind != first.kind {
-            remarks.add_with(Reason::BrokersDiffer, name, "message.type");
+            warnings.add_with(Reason::BrokersDiffer, name, "message.type");
         }
     }
     let sum = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
@@ -155,23 +155,23 @@ fn row(name: &str, brokers: &[Topic], remarks: &mut Remarks) -> Option<Value> {
         READ => TopicAccess::Subscribe.word().into(),
         WRITE => TopicAccess::Publish.word().into(),
         _ => {
-            remarks.add(Reason::TopicClosed, name);
+            warnings.add(Reason::TopicInaccessible, name);
             return None;
         }
     };
     if brokers.iter().any(|topic| topic.write_queues.is_none()) {
-        remarks.add(Reason::QueuesUnknown, name);
+        warnings.add(Reason::QueuesUnknown, name);
     } else if let Some((read, write)) = read.zip(write).filter(|(read, write)| read != write) {
-        remarks.add_with(Reason::QueuesDiffer, name, &format!("readQueueNums: {read}, writeQueueNums: {write}"));
+        warnings.add_with(Reason::QueuesDiffer, name, &format!("readQueueNums: {read}, writeQueueNums: {write}"));
     }
     let queues = write.filter(|queues| *queues > 0).or(read);
-    if let Some(queues) = queues.filter(|queues| *queues > MOST_QUEUES) {
-        remarks.add_with(Reason::TooManyQueues, name, &queues.to_string());
+    if let Some(queues) = queues.filter(|queues| *queues > MAX_QUEUES) {
+        warnings.add_with(Reason::TooManyQueues, name, &queues.to_string());
     }
     if brokers.iter().any(|topic| topic.kind == MessageType::Fifo) {
-        remarks.add(Reason::MessageOrder, name);
+        warnings.add(Reason::MessageOrder, name);
     }
     let kind = if first.kind == MessageType::Normal { Value::Null } else { first.kind.word().into() };
-    let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MOST_QUEUES).into());
+    let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MAX_QUEUES).into());
     Some(mapping([("name", name.into()), ("queues", queues), ("type", kind), ("allow", allow)]))
 }

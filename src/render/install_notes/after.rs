@@ -8,12 +8,12 @@ use crate::i18n::Said;
 use crate::render::{deadline, shell_word};
 use crate::values::{Exposure, ServiceType};
 
-pub(super) const MESSAGE: Said = Said("Send a message and read it back", "发送并消费一条消息");
+pub(super) const SMOKE_TEST_TITLE: Said = Said("Send a message and read it back", "发送并消费一条消息");
 
 /// Returns the steps that are the same for every tool.
 pub(super) fn steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
     let access = Access::from(cluster);
-    [topics(cluster).or_else(|| topic(&access)), console(cluster, &access)].into_iter().flatten()
+    [wait_for_topics(cluster).or_else(|| create_topic(&access)), console(cluster, &access)].into_iter().flatten()
 }
 
 /// Returns the commands that wait for the brokers.
@@ -42,29 +42,29 @@ pub(super) fn smoke_test(cluster: &Cluster, create: &str) -> Step {
          kubectl -n {namespace} logs -l {selector}",
         deadline(cluster)
     );
-    step(Phase::Try, MESSAGE, &[], text)
+    step(Phase::Try, SMOKE_TEST_TITLE, &[], text)
 }
 
 /// Returns the `LoadBalancer` Services whose addresses brokers, proxies or clients need to know.
-fn load_balanced(cluster: &Cluster) -> Vec<String> {
+fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
     let release = &cluster.release.name;
-    let is_balanced = *cluster.external.exposure == Exposure::LoadBalancer;
+    let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
     let members = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
     let servers = [naming::name_servers(release)].into_iter();
     let proxies = cluster.proxies.iter().filter(|proxies| *proxies.service == ServiceType::LoadBalancer);
-    let balanced = if is_balanced { servers.chain(members).collect() } else { Vec::new() };
-    balanced.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
+    let services = if uses_load_balancers { servers.chain(members).collect() } else { Vec::new() };
+    services.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
 }
 
 /// Returns the step that collects load balancer addresses, if any are missing from the values.
 ///
 /// Brokers must know these addresses, but Kubernetes assigns them only after the first apply.
-pub(super) fn balancers(cluster: &Cluster) -> Option<Step> {
+pub(super) fn collect_load_balancer_addresses(cluster: &Cluster) -> Option<Step> {
     let is_known = |service: &String| cluster.external.load_balancer_at(service).is_some();
-    if load_balanced(cluster).iter().all(is_known) {
+    if load_balancer_services(cluster).iter().all(is_known) {
         return None;
     }
-    let about = Said(
+    let description = Said(
         "Let clients outside in: run this when `kubectl -n {} get services` shows an address for each load balancer. \
          Then apply once more: on the command line with `-f addresses.yaml` behind `-f values.yaml`, on the page with \
          these addresses in the form under external",
@@ -79,12 +79,12 @@ pub(super) fn balancers(cluster: &Cluster) -> Option<Step> {
          {{.status.loadBalancer.ingress[0].ip}}{{.status.loadBalancer.ingress[0].hostname}}{{\", \"}}{{end}}\
          {{\"}}}}}}\\n\"}}' > addresses.yaml"
     );
-    Some(step(Phase::Apply, about, &[namespace], text))
+    Some(step(Phase::Apply, description, &[namespace], text))
 }
 
-fn topics(cluster: &Cluster) -> Option<Step> {
+fn wait_for_topics(cluster: &Cluster) -> Option<Step> {
     cluster.topics.as_ref()?;
-    let about = Said(
+    let description = Said(
         "Wait until every broker knows the topics, and see what was created",
         "等待主题在所有 Broker 上生效，并查看创建了哪些主题",
     );
@@ -94,40 +94,43 @@ fn topics(cluster: &Cluster) -> Option<Step> {
         "kubectl -n {namespace} wait --for=condition=complete --timeout=600s job -l {selector}\n\
          kubectl -n {namespace} logs -l {selector} --tail=-1"
     );
-    Some(step(Phase::Try, about, &[], text))
+    Some(step(Phase::Try, description, &[], text))
 }
 
-fn topic(access: &Access) -> Option<Step> {
-    let about = Said("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
-    Some(step(Phase::Try, about, &[], topic_command(access, "my-topic")?))
+fn create_topic(access: &Access) -> Option<Step> {
+    let description =
+        Said("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
+    Some(step(Phase::Try, description, &[], topic_command(access, "my-topic")?))
 }
 
 fn console(cluster: &Cluster, access: &Access) -> Option<Step> {
     let console = cluster.console.as_ref()?;
-    let mut way = way_to_console(cluster, console, access);
+    let mut console_step = console_access(cluster, console, access);
     if console.login == Login::Accounts
         && let Some(acl) = cluster.acl.as_ref()
     {
-        let (english, secret) = (&way.about, &acl.admin_secret);
-        way.about = format!("{english}. Sign in with an account of RocketMQ, such as the one in the Secret {secret}");
-        way.about_zh = format!("{}。以 RocketMQ 账号登录，例如 Secret {secret} 中的账号", way.about_zh);
+        let (english, secret) = (&console_step.about, &acl.admin_secret);
+        console_step.about =
+            format!("{english}. Sign in with an account of RocketMQ, such as the one in the Secret {secret}");
+        console_step.about_zh =
+            format!("{}。以 RocketMQ 账号登录，例如 Secret {secret} 中的账号", console_step.about_zh);
     }
-    Some(way)
+    Some(console_step)
 }
 
-fn way_to_console(cluster: &Cluster, console: &Console, access: &Access) -> Step {
+fn console_access(cluster: &Cluster, console: &Console, access: &Access) -> Step {
     let (namespace, name) = (&cluster.release.namespace, naming::console(&cluster.release.name));
-    let endpoint = access.services.iter().find(|one| one.role == Role::Console);
+    let endpoint = access.services.iter().find(|endpoint| endpoint.role == Role::Console);
     let outside = endpoint.and_then(|endpoint| endpoint.outside.as_ref());
-    let at = |about, address: &str, text: String| step(Phase::Try, about, &[address], text);
+    let at = |description, address: &str, text: String| step(Phase::Try, description, &[address], text);
     if let Some(ingress) = &console.ingress {
-        let about = Said(
+        let description = Said(
             "Open the console at {}, when your DNS leads this name to the address that this shows",
             "在 {} 打开控制台；你的 DNS 须将此名称指向以下命令显示的地址",
         );
         let scheme = if ingress.tls_secret.is_empty() { "http" } else { "https" };
         let text = format!("kubectl -n {namespace} get ingress {name}");
-        return at(about, &format!("{scheme}://{}", ingress.host), text);
+        return at(description, &format!("{scheme}://{}", ingress.host), text);
     }
     match (*console.service, outside) {
         (_, Some(outside)) => {
@@ -135,14 +138,14 @@ fn way_to_console(cluster: &Cluster, console: &Console, access: &Access) -> Step
             at(Said("Open the console: {}", "打开控制台：{}"), &address, String::new())
         }
         (ServiceType::NodePort | ServiceType::LoadBalancer, None) => {
-            let about = Said("Find the address or node port of the console", "查看控制台的地址或节点端口");
-            at(about, "", format!("kubectl -n {namespace} get service {name}"))
+            let description = Said("Find the address or node port of the console", "查看控制台的地址或节点端口");
+            at(description, "", format!("kubectl -n {namespace} get service {name}"))
         }
         (ServiceType::ClusterIp, None) => {
-            let about =
+            let description =
                 Said("Open the console at {}, while this runs", "保持下面的命令运行，然后在浏览器中打开控制台：{}");
             let text = format!("kubectl -n {namespace} port-forward service/{name} {}", console.port);
-            at(about, &format!("http://localhost:{}", console.port), text)
+            at(description, &format!("http://localhost:{}", console.port), text)
         }
     }
 }

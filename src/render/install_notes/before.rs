@@ -15,39 +15,39 @@ pub(super) fn steps(cluster: &Cluster) -> Vec<Step> {
         namespace(cluster),
         pull_secrets(cluster),
         storage_class(cluster),
-        folders(cluster),
-        accounts(cluster),
+        store_directories(cluster),
+        acl_secrets(cluster),
         certificate(cluster),
-        login(cluster),
+        console_users_secret(cluster),
         console_certificate(cluster),
     ];
     all.into_iter().flatten().collect()
 }
 
-fn before(about: Said, given: &[&str], text: impl Into<String>) -> Step {
-    step(Phase::Before, about, given, text)
+fn prerequisite(description: Said, args: &[&str], text: impl Into<String>) -> Step {
+    step(Phase::Before, description, args, text)
 }
 
 fn node_port_range(cluster: &Cluster) -> Option<Step> {
-    let about = Said(
+    let description = Said(
         "Run kube-apiserver with this flag, on every control plane node",
         "在每个控制平面节点上以此参数运行 kube-apiserver",
     );
     let range = &cluster.external.node_port_range;
     let flag = format!("--service-node-port-range={}-{}", range.first, range.last);
-    node_ports::needs_other_range(cluster).then(|| before(about, &[], flag))
+    node_ports::needs_other_range(cluster).then(|| prerequisite(description, &[], flag))
 }
 
 /// The namespace must exist before the Secrets are created in it.
 fn namespace(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
-    let about = Said("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
+    let description = Said("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
     let text = || format!("kubectl create namespace {}", shell_word(namespace));
-    (namespace != "default").then(|| before(about, &[], text()))
+    (namespace != "default").then(|| prerequisite(description, &[], text()))
 }
 
 fn pull_secrets(cluster: &Cluster) -> Option<Step> {
-    let about = Said(
+    let description = Said(
         "Make the Secret that images are pulled with, if it is not there",
         "创建拉取镜像所用的 Secret（若尚不存在）",
     );
@@ -58,21 +58,21 @@ fn pull_secrets(cluster: &Cluster) -> Option<Step> {
         )
     };
     let lines: Vec<String> = cluster.image.pull_secrets.iter().map(line).collect();
-    (!lines.is_empty()).then(|| before(about, &[], lines.join("\n")))
+    (!lines.is_empty()).then(|| prerequisite(description, &[], lines.join("\n")))
 }
 
 /// A PVC without a storage class needs a default class, and a new kubeadm cluster has none.
 fn storage_class(cluster: &Cluster) -> Option<Step> {
-    let about = Said(
+    let description = Said(
         "See that one storage class is marked (default); without it the brokers stay Pending",
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
     );
     let persistence = &cluster.brokers.persistence;
     let is_default = persistence.r#type == PersistenceType::Claim && persistence.storage_class.is_empty();
-    is_default.then(|| before(about, &[], "kubectl get storageclass"))
+    is_default.then(|| prerequisite(description, &[], "kubectl get storageclass"))
 }
 
-fn folders(cluster: &Cluster) -> Option<Step> {
+fn store_directories(cluster: &Cluster) -> Option<Step> {
     let persistence = &cluster.brokers.persistence;
     let is_pinned = persistence.r#type == PersistenceType::Local;
     if !is_pinned && persistence.r#type != PersistenceType::HostPath {
@@ -91,8 +91,8 @@ fn folders(cluster: &Cluster) -> Option<Step> {
     for (uid, pod, node) in controllers.chain(brokers) {
         let node = node.filter(|_| is_pinned).and_then(|index| cluster.nodes.get(index));
         let node = node.map(|node| node.name.value.clone());
-        let folder = shell_word(&naming::node_folder(&persistence.path, &cluster.release.namespace, &pod));
-        let command = format!("mkdir -p {folder} && chown {uid}:{uid} {folder}\n");
+        let directory = shell_word(&naming::node_folder(&persistence.path, &cluster.release.namespace, &pod));
+        let command = format!("mkdir -p {directory} && chown {uid}:{uid} {directory}\n");
         // Writing to a String cannot fail.
         let _ = write!(text, "{}: {command}", node.as_deref().unwrap_or("every node"));
         match machines.iter_mut().find(|machine| machine.node == node) {
@@ -100,44 +100,45 @@ fn folders(cluster: &Cluster) -> Option<Step> {
             None => machines.push(Machine { node, text: command }),
         }
     }
-    let about = Said("Make the folder of each store on its node, as root there", "在各节点上以 root 身份创建存储目录");
-    Some(Step { machines, ..before(about, &[], text.trim_end()) })
+    let description =
+        Said("Make the folder of each store on its node, as root there", "在各节点上以 root 身份创建存储目录");
+    Some(Step { machines, ..prerequisite(description, &[], text.trim_end()) })
 }
 
-fn accounts(cluster: &Cluster) -> Option<Step> {
+fn acl_secrets(cluster: &Cluster) -> Option<Step> {
     let acl = cluster.acl.as_ref()?;
-    let about = Said(
+    let description = Said(
         "Make the Secrets of the accounts, if they are not there; Pods wait for them",
         "创建各账号的 Secret（若尚不存在）；Pod 会等待它们",
     );
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
     let users = acl.users.iter().map(|user| command(&user.secret, false));
     let lines: Vec<String> = std::iter::once(command(&acl.admin_secret, true)).chain(users).collect();
-    Some(before(about, &[], lines.join("\n")))
+    Some(prerequisite(description, &[], lines.join("\n")))
 }
 
 fn certificate(cluster: &Cluster) -> Option<Step> {
     let tls = cluster.tls.as_ref()?;
     let namespace = &cluster.release.namespace;
     if !tls.issuer.is_empty() {
-        let about = Said(
+        let description = Said(
             "Check that the issuer of cert-manager is ready; Pods wait for the certificate",
             "确认 cert-manager 的签发者已就绪；Pod 会等待证书",
         );
         let (kind, issuer) = (tls.issuer_kind.word().to_lowercase(), &tls.issuer);
-        return Some(before(about, &[], format!("kubectl -n {namespace} get {kind} {issuer}")));
+        return Some(prerequisite(description, &[], format!("kubectl -n {namespace} get {kind} {issuer}")));
     }
-    let about = Said(
+    let description = Said(
         "Make the Secret of the certificate, if it is not there; Pods wait for it. The key must begin with \
          `BEGIN PRIVATE KEY`; `openssl pkcs8 -topk8 -nocrypt` converts others",
         "创建证书的 Secret（若尚不存在）；Pod 会等待它。密钥须以 `BEGIN PRIVATE KEY` 开头；其他格式可用 `openssl pkcs8 -topk8 -nocrypt` 转换",
     );
-    Some(before(about, &[], certificate_command(namespace, &tls.secret)))
+    Some(prerequisite(description, &[], certificate_command(namespace, &tls.secret)))
 }
 
-fn login(cluster: &Cluster) -> Option<Step> {
+fn console_users_secret(cluster: &Cluster) -> Option<Step> {
     let Login::Users(secret) = &cluster.console.as_ref()?.login else { return None };
-    let about = Said(
+    let description = Said(
         "Make the Secret with the users of the console, a line `name=password` for each, which ends in `,1` for administrators. \
          The second command shows the password; after a change restart the console",
         "创建控制台用户的 Secret，每个用户一行 `name=password`，管理员以 `,1` 结尾。第二条命令显示密码；修改后须重启控制台",
@@ -148,15 +149,15 @@ fn login(cluster: &Cluster) -> Option<Step> {
          kubectl -n {namespace} get secret {secret} -o jsonpath='{{.data.users\\.properties}}' | base64 -d",
         password_command()
     );
-    Some(before(about, &[], text))
+    Some(prerequisite(description, &[], text))
 }
 
 fn console_certificate(cluster: &Cluster) -> Option<Step> {
     let ingress = cluster.console.as_ref()?.ingress.as_ref()?;
-    let about =
+    let description =
         Said("Make the Secret with the certificate for {}, if it is not there", "创建 {} 的证书 Secret（若尚不存在）");
-    let is_made = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
+    let is_issued = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
     let (namespace, secret) = (&cluster.release.namespace, &ingress.tls_secret);
-    let make = || before(about, &[&ingress.host], certificate_command(namespace, secret));
-    (!is_made && !secret.is_empty()).then(make)
+    let make = || prerequisite(description, &[&ingress.host], certificate_command(namespace, secret));
+    (!is_issued && !secret.is_empty()).then(make)
 }

@@ -67,27 +67,34 @@ pub struct Machine {
 /// Returns the instructions for every tool, the simplest first.
 pub fn ways(cluster: &Cluster) -> Vec<Way> {
     let release = &cluster.release;
-    let ways = [
+    let methods = [
         ("kubectl", "kubectl", tools::kubectl(cluster)),
         ("helm3", "Helm 3", tools::helm3(release)),
         ("helm4", "Helm 4", tools::helm4(release)),
         ("argocd", "Argo CD", tools::argocd(release)),
     ];
-    let way = |(word, title, own): (&'static str, &'static str, Vec<Step>)| {
+    let method = |(word, title, tool_steps): (&'static str, &'static str, Vec<Step>)| {
         let mut steps = before::steps(cluster);
-        let (apply, tried): (Vec<Step>, Vec<Step>) = own.into_iter().partition(|step| step.phase == Phase::Apply);
-        steps.extend(apply.into_iter().chain(after::balancers(cluster)).chain(tried).chain(after::steps(cluster)));
+        let (apply, verify): (Vec<Step>, Vec<Step>) =
+            tool_steps.into_iter().partition(|step| step.phase == Phase::Apply);
+        steps.extend(
+            apply
+                .into_iter()
+                .chain(after::collect_load_balancer_addresses(cluster))
+                .chain(verify)
+                .chain(after::steps(cluster)),
+        );
         Way { word, title, steps }
     };
-    ways.map(way).into()
+    methods.map(method).into()
 }
 
-fn step(phase: Phase, about: Said, given: &[&str], text: impl Into<String>) -> Step {
-    let said = |language| about.with(language, given);
+fn step(phase: Phase, about: Said, args: &[&str], text: impl Into<String>) -> Step {
+    let localize = |language| about.with(language, args);
     Step {
         phase,
-        about: said(Language::English),
-        about_zh: said(Language::Chinese),
+        about: localize(Language::English),
+        about_zh: localize(Language::Chinese),
         text: text.into(),
         machines: Vec::new(),
     }

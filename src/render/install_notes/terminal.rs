@@ -24,20 +24,22 @@ impl Typed {
 }
 
 /// Returns the numbered steps with their commands, and the addresses for clients.
-pub fn next_steps(cluster: &Cluster, typed: &Typed, language: Language) -> String {
+pub fn next_steps(cluster: &Cluster, invocation: &Typed, language: Language) -> String {
     let access = Access::from(cluster);
     // Before 1.37, a rolling update stops a broker even if another one is already down.
     let apply = Said(
         "Apply, and wait for the brokers. In a running cluster, wait for them first as well",
         "部署，并等待 Broker 就绪。更新运行中的集群时，部署之前也要先等它们就绪",
     );
-    let commands = format!("{}\n{}", typed.apply, after::rollout(cluster));
-    let own = [
+    let commands = format!("{}\n{}", invocation.apply, after::rollout(cluster));
+    let tool_steps = [
         step(Phase::Apply, apply, &[], commands),
-        after::smoke_test(cluster, &format!("{} --only smoke-test | kubectl create -f -", typed.render)),
+        after::smoke_test(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
     let mut steps = before::steps(cluster);
-    steps.extend(own.into_iter().chain(after::balancers(cluster)).chain(after::steps(cluster)));
+    steps.extend(
+        tool_steps.into_iter().chain(after::collect_load_balancer_addresses(cluster)).chain(after::steps(cluster)),
+    );
     let mut text = headline(cluster, language);
     for (index, step) in steps.iter().enumerate() {
         text.push_str(&numbered(index + 1, step, language));
@@ -48,20 +50,20 @@ pub fn next_steps(cluster: &Cluster, typed: &Typed, language: Language) -> Strin
 
 fn numbered(number: usize, step: &Step, language: Language) -> String {
     let lines: String = step.text.lines().flat_map(|line| ["\n   ", line]).collect();
-    let colon = if lines.is_empty() { "" } else { language.pick(":", "：") };
+    let colon = if lines.is_empty() { "" } else { Said(":", "：").text(language) };
     format!("\n{number}. {}{colon}{lines}\n", language.pick(&step.about, &step.about_zh))
 }
 
 fn headline(cluster: &Cluster, language: Language) -> String {
     let brokers = cluster.groups.iter().map(|group| group.members.len()).sum::<usize>().to_string();
-    let about = match *cluster.mode {
+    let description = match *cluster.mode {
         Mode::Controller | Mode::Replicated => {
             Said("{} brokers in {} group(s) with copies", "{} 个 Broker（{} 组，有副本）")
         }
         Mode::Dledger => Said("{} brokers in {} Raft group(s)", "{} 个 Broker（{} 个 Raft 组）"),
         Mode::Standalone => Said("{} broker(s) without copies", "{} 个 Broker（无副本）"),
     };
-    let brokers = about.with(language, &[&brokers, &cluster.groups.len().to_string()]);
+    let brokers = description.with(language, &[&brokers, &cluster.groups.len().to_string()]);
     let servers = cluster.name_servers.replicas.to_string();
     let all = Said(
         "RocketMQ {}: {}, {} name server(s), Kubernetes namespace {}\n",
@@ -76,16 +78,21 @@ fn grpc(access: &Access, language: Language) -> Option<String> {
     let inside = inside.name_servers.first()?;
     let outside = outside.name_servers.first();
     let outside = outside.map(|server| Said(", outside: {}", "，集群外：{}").with(language, &[server]));
-    let said = Said("Clients that speak gRPC: {}{}\n", "gRPC 客户端：{}{}\n");
-    Some(said.with(language, &[inside, &outside.unwrap_or_default()]))
+    let line = Said("Clients that speak gRPC: {}{}\n", "gRPC 客户端：{}{}\n");
+    Some(line.with(language, &[inside, &outside.unwrap_or_default()]))
 }
 
 fn addresses(cluster: &Cluster, access: &Access, language: Language) -> String {
     let inside = Said("\nClients in the Kubernetes cluster: {}\n", "\n集群内的客户端：{}\n");
     let mut text = inside.with(language, &[&cluster.name_servers.address_list]);
     text.extend(grpc(access, language));
-    let outside =
-        |role| access.endpoints.iter().filter(move |one| one.role == role).filter_map(|one| one.outside.as_ref());
+    let outside = |role| {
+        access
+            .endpoints
+            .iter()
+            .filter(move |endpoint| endpoint.role == role)
+            .filter_map(|endpoint| endpoint.outside.as_ref())
+    };
     let mut servers: Vec<String> =
         outside(Role::NameServer).map(|server| format!("{}:{}", server.address, server.port)).collect();
     servers.dedup();
@@ -94,20 +101,21 @@ fn addresses(cluster: &Cluster, access: &Access, language: Language) -> String {
     }
     text += &Said("Clients outside: {}\n", "集群外的客户端：{}\n").with(language, &[&servers.join(";")]);
     if *cluster.external.advertise == Advertised::Name {
-        text.push_str(language.pick(
+        let heading = Said(
             "Clients outside, and those in other namespaces, must resolve these names:\n",
             "集群外和其他命名空间的客户端须能解析以下名称：\n",
-        ));
+        );
+        text.push_str(heading.text(language));
         text.extend(outside(Role::Broker).map(|broker| format!("   {} {}\n", broker.address, broker.host())));
         let strategy = match cluster.dns_strategy.word() {
             "" => String::new(),
-            word => Said(" (dns.strategy: {})", "（dns.strategy: {}）").with(language, &[word]),
+            strategy => Said(" (dns.strategy: {})", "（dns.strategy: {}）").with(language, &[strategy]),
         };
-        let ways = Said(
+        let hint = Said(
             "For machines outside see `rmq hosts`; for the cluster DNS see `rmq coredns custom` and `rmq coredns merge`{}.\n",
             "集群外的机器请用 `rmq hosts` 生成 hosts 文件的内容；集群 DNS 请用 `rmq coredns custom` 或 `rmq coredns merge` 配置{}。\n",
         );
-        text += &ways.with(language, &[&strategy]);
+        text += &hint.with(language, &[&strategy]);
     }
     text
 }

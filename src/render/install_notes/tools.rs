@@ -13,7 +13,7 @@ const HELM4_PLUGINS: &str = "~/.local/share/rmq/helm4";
 
 /// Returns the steps for kubectl. They use files from the web UI, whose users may not have `rmq` installed.
 pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
-    let apply = |about, text: &str| step(Phase::Apply, about, &[], text);
+    let apply = |description, text: &str| step(Phase::Apply, description, &[], text);
     vec![
         apply(Said("See what would change", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
         apply(
@@ -30,18 +30,18 @@ pub(super) fn kubectl(cluster: &Cluster) -> Vec<Step> {
 
 /// Returns the steps for Helm 3, whose post-renderer is an executable.
 pub(super) fn helm3(release: &Release) -> Vec<Step> {
-    let about = Said(
+    let description = Said(
         "Install the chart, or upgrade the release while all its brokers are ready. \
          `rmq` must be on the `PATH`, and every upgrade needs the post-renderer",
         "安装 chart，或在所有 Broker 就绪时升级 release。`rmq` 须在 `PATH` 中，每次升级都需要 post-renderer",
     );
     let install = upgrade(release, "--post-renderer rmq --post-renderer-args post-render");
-    vec![step(Phase::Apply, about, &[], install), test(release)]
+    vec![step(Phase::Apply, description, &[], install), test(release)]
 }
 
 /// Returns the steps for Helm 4, whose post-renderer is an installed plugin.
 pub(super) fn helm4(release: &Release) -> Vec<Step> {
-    let about = Said(
+    let description = Said(
         "Install the chart, or upgrade the release while all its brokers are ready. \
          `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
          Helm 4 hides its errors, so read them in `report.txt`",
@@ -51,7 +51,7 @@ pub(super) fn helm4(release: &Release) -> Vec<Step> {
     );
     let upgrade = upgrade(release, "--post-renderer rmq-post-renderer");
     let install = format!("HELM_PLUGINS={HELM4_PLUGINS} RMQ_REPORT=report.txt {upgrade}");
-    vec![step(Phase::Apply, about, &[], install), test(release)]
+    vec![step(Phase::Apply, description, &[], install), test(release)]
 }
 
 /// Returns the steps for Argo CD, which runs no post-renderer and so needs the rendered manifests.
@@ -60,12 +60,12 @@ pub(super) fn argocd(release: &Release) -> Vec<Step> {
         "Put values and manifests into the repository, again after every change of the values, and commit them while all brokers are ready",
         "将 values 和清单放入代码仓库，并在所有 Broker 就绪时提交；每次修改 values 后重做",
     );
-    let own = Said(
+    let register = Said(
         "Tell Argo CD of them: save this as application.yaml, with the address of the repository, and apply it",
         "告知 Argo CD：填入仓库地址，存为 application.yaml 并部署",
     );
     let write = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
-    vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, own, &[], application(release))]
+    vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, register, &[], application(release))]
 }
 
 fn application(release: &Release) -> String {
@@ -91,5 +91,5 @@ fn upgrade(release: &Release, post_renderer: &str) -> String {
 /// Returns the `helm test` step.
 fn test(release: &Release) -> Step {
     let text = format!("helm test {} -n {}", shell_word(&release.name), shell_word(&release.namespace));
-    step(Phase::Try, after::MESSAGE, &[], text)
+    step(Phase::Try, after::SMOKE_TEST_TITLE, &[], text)
 }

@@ -1,8 +1,8 @@
 //! The Prometheus alerts. There are few, and each needs action. docs/metrics.md has a section for each.
 
-use super::{Series, container_of_controllers};
+use super::{Series, controller_container};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
-use crate::render::broker_config::number;
+use crate::render::broker_config::config_number;
 use crate::render::objects::CLAIM;
 use crate::values::PersistenceType;
 use crate::values::schema::format;
@@ -14,7 +14,7 @@ pub(in crate::render) struct Alert {
     pub(in crate::render) severity: &'static str,
     pub(in crate::render) query: String,
     /// The rule's `for` duration.
-    pub(in crate::render) lasts: String,
+    pub(in crate::render) duration: String,
     pub(in crate::render) summary: String,
     pub(in crate::render) summary_zh: String,
     /// The affected broker group, if the alert is specific to one.
@@ -25,18 +25,18 @@ pub(in crate::render) struct Alert {
 
 /// Returns the alerts for a cluster.
 pub(in crate::render) fn all(cluster: &Cluster) -> Vec<Alert> {
-    let series = Series::of(cluster);
+    let series = Series::new(cluster);
     let mut all = vec![not_scraped(cluster, &series)];
     for group in &cluster.groups {
         all.push(no_master(cluster, &series, group));
-        all.extend(copies(cluster, &series, group));
+        all.extend(replicas_missing(cluster, &series, group));
     }
-    all.push(sends_refused(cluster, &series));
-    all.extend(disk(cluster));
-    all.extend(consumers_behind(cluster, &series));
-    all.extend(consumers_gone(cluster, &series));
-    all.extend(proxies(cluster, &series));
-    all.extend(controllers(cluster, &series));
+    all.push(sends_rejected(cluster, &series));
+    all.extend(disk_almost_full(cluster));
+    all.extend(consumer_lag(cluster, &series));
+    all.extend(no_consumers(cluster, &series));
+    all.extend(proxies_failing(cluster, &series));
+    all.extend(controllers_missing(cluster, &series));
     all
 }
 
@@ -45,12 +45,12 @@ fn not_scraped(cluster: &Cluster, series: &Series) -> Alert {
     Alert {
         name: "RocketMQNotScraped",
         severity: "critical",
-        query: format!("absent({} == 1)", series.one("up", "")),
-        lasts: "5m".to_owned(),
+        query: format!("absent({} == 1)", series.select("up", "")),
+        duration: "5m".to_owned(),
         summary: "Prometheus gets no metrics of this cluster: it is down, or nobody watches it.".to_owned(),
         summary_zh: "Prometheus 取不到该集群的任何指标：集群已停止，或处于无监控状态。".to_owned(),
         group: None,
-        command: pods(cluster),
+        command: pods_command(cluster),
     }
 }
 
@@ -60,72 +60,72 @@ fn no_master(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Alert {
     Alert {
         name: "RocketMQNoMaster",
         severity: "critical",
-        query: format!("absent({masters})\nand on () group({})", series.one("up", "")),
-        lasts: "1m".to_owned(),
+        query: format!("absent({masters})\nand on () group({})", series.select("up", "")),
+        duration: "1m".to_owned(),
         summary: format!("Broker group {name} has no master: nobody can send messages to it."),
         summary_zh: format!("Broker 组 {name} 没有主节点：无法向它发送消息。"),
         group: Some(name.to_owned()),
-        command: pods(cluster),
+        command: pods_command(cluster),
     }
 }
 
 /// Returns the alerts for missing in-sync replicas. A broker Pod is ready while it is the master or in sync.
-fn copies(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Vec<Alert> {
+fn replicas_missing(cluster: &Cluster, series: &Series, group: &BrokerGroup) -> Vec<Alert> {
     let (name, members) = (group.broker_name.as_str(), *cluster.brokers.replicas);
     let pods_of_group = format!("container=\"broker\", pod=~\"{}-[0-9]+\", ready=\"true\"", group.stateful_set);
-    let complete = series.answering(&pods_of_group);
-    let alert = |severity, least: u32, lasts: &str, summary: String, summary_zh: String| Alert {
+    let in_sync = series.count_up(&pods_of_group);
+    let alert = |severity, min: u32, duration: &str, summary: String, summary_zh: String| Alert {
         name: "RocketMQCopyMissing",
         severity,
-        query: format!("{complete} < {least}\nand on () group({})", series.one("up", "")),
-        lasts: lasts.to_owned(),
+        query: format!("{in_sync} < {min}\nand on () group({})", series.select("up", "")),
+        duration: duration.to_owned(),
         summary,
         summary_zh,
         group: Some(name.to_owned()),
-        command: pods(cluster),
+        command: pods_command(cluster),
     };
-    let last = || {
+    let critical = || {
         let summary = format!("At most one broker of group {name} has all messages: if it fails, they are lost.");
         alert("critical", 2, "2m", summary, format!("Broker 组 {name} 最多只剩一份完整副本：再坏一个就会丢失消息。"))
     };
-    let some = || {
+    let warning = || {
         let summary = format!("Only {{{{ $value }}}} of {members} brokers of group {name} have all messages.");
         let summary_zh = format!("Broker 组 {name} 的 {members} 个副本中只有 {{{{ $value }}}} 个完整。");
         alert("warning", members, "10m", summary, summary_zh)
     };
     match members {
         0 | 1 => Vec::new(),
-        2 => vec![last()],
-        _ => vec![last(), some()],
+        2 => vec![critical()],
+        _ => vec![critical(), warning()],
     }
 }
 
 /// Counts server-side responses other than `SEND_OK`. With `flush_…` and `slave_…`, the message is stored but not
 /// replicated or flushed as configured. Client errors (unknown topic, oversized message) have other codes.
-fn sends_refused(cluster: &Cluster, series: &Series) -> Alert {
-    let answers = "rocketmq_rpc_latency_milliseconds_count";
-    let refused = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
+fn sends_rejected(cluster: &Cluster, series: &Series) -> Alert {
+    let responses = "rocketmq_rpc_latency_milliseconds_count";
+    let rejected = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
                    flush_slave_timeout|slave_not_available|flush_disk_timeout\"";
-    let (refused, sent) = (series.rate(answers, refused), series.rate(answers, "request_code=~\"send_.*\""));
+    let (rejected, sent) = (series.rate(responses, rejected), series.rate(responses, "request_code=~\"send_.*\""));
     Alert {
         name: "RocketMQSendsRefused",
         severity: "critical",
-        query: format!("sum by (node_id) ({refused})\n/ sum by (node_id) ({sent})\n> 0.05"),
-        lasts: "2m".to_owned(),
+        query: format!("sum by (node_id) ({rejected})\n/ sum by (node_id) ({sent})\n> 0.05"),
+        duration: "2m".to_owned(),
         summary: "Broker group {{ $labels.node_id }} refuses or does not confirm {{ $value | humanizePercentage }} of all messages."
             .to_owned(),
         summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的消息。".to_owned(),
         group: None,
-        command: logs(cluster),
+        command: logs_command(cluster),
     }
 }
 
 /// The default, minimum and maximum of `diskSpaceWarningLevelRatio`, the disk usage at which a broker rejects messages
 /// (`store/.../DefaultMessageStore.java`).
-const REFUSING: (u32, u32, u32) = (90, 35, 90);
+const DISK_FULL_RATIO: (u32, u32, u32) = (90, 35, 90);
 
 /// How many percentage points before that limit the alert fires.
-const AHEAD: u32 = 5;
+const ALERT_MARGIN_PERCENT: u32 = 5;
 
 /// Returns the query for each broker's disk usage, computed as RocketMQ computes it.
 ///
@@ -134,46 +134,47 @@ pub(super) fn disk_usage(cluster: &Cluster) -> Option<String> {
     let kind = cluster.brokers.persistence.r#type;
     let claims = naming::claim(CLAIM, &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)));
     let claims = format!("namespace=\"{}\", persistentvolumeclaim=~\"{claims}\"", cluster.release.namespace);
-    let bytes = |of: &str| format!("kubelet_volume_stats_{of}_bytes{{{claims}}}");
+    let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{claims}}}");
     let (used, free) = (bytes("used"), bytes("available"));
     let is_claim = matches!(kind, PersistenceType::Claim | PersistenceType::Local);
     is_claim.then(|| format!("{used}\n/ ({used} + {free})"))
 }
 
-fn disk(cluster: &Cluster) -> Option<Alert> {
-    let (default, least, most) = REFUSING;
-    let refusing = number(cluster, "diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(least, most));
+fn disk_almost_full(cluster: &Cluster) -> Option<Alert> {
+    let (default, min, max) = DISK_FULL_RATIO;
+    let full_ratio =
+        config_number(cluster, "diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(min, max));
     let broker = naming::pod(&naming::broker_group(&cluster.release.name, 0), 0);
-    let folder = cluster.groups.first().map_or("/", |group| &group.store_path);
+    let directory = cluster.groups.first().map_or("/", |group| &group.store_path);
     disk_usage(cluster).map(|usage| Alert {
         name: "RocketMQDiskAlmostFull",
         severity: "critical",
-        query: format!("{usage}\n> 0.{:02}", refusing.saturating_sub(AHEAD)),
-        lasts: "5m".to_owned(),
+        query: format!("{usage}\n> 0.{:02}", full_ratio.saturating_sub(ALERT_MARGIN_PERCENT)),
+        duration: "5m".to_owned(),
         summary: format!(
-            "{{{{ $value | humanizePercentage }}}} of {{{{ $labels.persistentvolumeclaim }}}} is used: at {refusing}% the broker takes no more messages."
+            "{{{{ $value | humanizePercentage }}}} of {{{{ $labels.persistentvolumeclaim }}}} is used: at {full_ratio}% the broker takes no more messages."
         ),
         summary_zh: format!(
-            "{{{{ $labels.persistentvolumeclaim }}}} 已用 {{{{ $value | humanizePercentage }}}}：达到 {refusing}% 时 Broker 不再接收消息。"
+            "{{{{ $labels.persistentvolumeclaim }}}} 已用 {{{{ $value | humanizePercentage }}}}：达到 {full_ratio}% 时 Broker 不再接收消息。"
         ),
         group: None,
-        command: format!("{} exec {broker} -- df -h {folder}", kubectl(cluster)),
+        command: format!("{} exec {broker} -- df -h {directory}", kubectl(cluster)),
     })
 }
 
 /// Alerts on consumer lag. A new group that starts with old messages also lags, so it gets five minutes to catch up.
-fn consumers_behind(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn consumer_lag(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
-    let waiting = series.one("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
+    let lag = series.select("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
     let seconds = format::seconds(delay)?;
     Some(Alert {
         name: "RocketMQConsumersBehind",
         severity: "critical",
         query: format!(
-            "max by (consumer_group, topic) (\n  {waiting}\n  and on (pod) ({})\n) / 1000\n> {seconds}",
+            "max by (consumer_group, topic) (\n  {lag}\n  and on (pod) ({})\n) / 1000\n> {seconds}",
             series.masters("")
         ),
-        lasts: "5m".to_owned(),
+        duration: "5m".to_owned(),
         summary: "Messages of {{ $labels.topic }} wait for consumer group {{ $labels.consumer_group }}, the oldest for {{ $value | humanizeDuration }}.".to_owned(),
         summary_zh: "主题 {{ $labels.topic }} 的消息在等待消费组 {{ $labels.consumer_group }}，最久的已等待 {{ $value | humanizeDuration }}。".to_owned(),
         group: None,
@@ -183,9 +184,9 @@ fn consumers_behind(cluster: &Cluster, series: &Series) -> Option<Alert> {
 
 /// A group without consumers has no series, so no other alert would notice it. Consumers that were connected only for a
 /// moment, such as tests, do not fire it.
-fn consumers_gone(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn no_consumers(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
-    let known = series.one("rocketmq_consumer_lag_messages", "is_system=\"false\"");
+    let lag = series.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
     let interval = format::seconds(&cluster.monitoring.pod_monitor.interval)?;
     let seconds = format::seconds(delay)?;
     let (scrapes, since) = (seconds / interval, seconds.saturating_add(3600));
@@ -193,9 +194,9 @@ fn consumers_gone(cluster: &Cluster, series: &Series) -> Option<Alert> {
         name: "RocketMQConsumersGone",
         severity: "critical",
         query: format!(
-            "max by (consumer_group, topic) (count_over_time({known}[{since}s])) > {scrapes}\nunless on (consumer_group, topic) {known}"
+            "max by (consumer_group, topic) (count_over_time({lag}[{since}s])) > {scrapes}\nunless on (consumer_group, topic) {lag}"
         ),
-        lasts: delay.clone(),
+        duration: delay.clone(),
         summary: "Consumer group {{ $labels.consumer_group }} has no consumer left: nobody reads {{ $labels.topic }}."
             .to_owned(),
         summary_zh: "消费组 {{ $labels.consumer_group }} 已没有消费者：主题 {{ $labels.topic }} 无人消费。".to_owned(),
@@ -205,37 +206,37 @@ fn consumers_gone(cluster: &Cluster, series: &Series) -> Option<Alert> {
 }
 
 /// Alerts on unready proxies. A proxy is ready while it can return topic routes.
-fn proxies(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn proxies_failing(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let replicas = *cluster.proxies.as_ref()?.replicas;
-    let useful = series.answering("container=\"proxy\", ready=\"true\"");
+    let ready = series.count_up("container=\"proxy\", ready=\"true\"");
     Some(Alert {
         name: "RocketMQProxyFailing",
         severity: "critical",
-        query: format!("{useful} < {replicas}\nand on () group({})", series.one("up", "")),
-        lasts: "5m".to_owned(),
+        query: format!("{ready} < {replicas}\nand on () group({})", series.select("up", "")),
+        duration: "5m".to_owned(),
         summary: format!(
             "{{{{ $value }}}} of {replicas} proxies serve clients; the others are down or find no broker."
         ),
         summary_zh: format!("{replicas} 个 Proxy 中只有 {{{{ $value }}}} 个可用，其余已停止或找不到 Broker。"),
         group: None,
-        command: pods(cluster),
+        command: pods_command(cluster),
     })
 }
 
-fn controllers(cluster: &Cluster, series: &Series) -> Option<Alert> {
+fn controllers_missing(cluster: &Cluster, series: &Series) -> Option<Alert> {
     let replicas = *cluster.controllers.as_ref()?.replicas;
-    let running = series.answering(&format!("container=\"{}\"", container_of_controllers(cluster)));
+    let running = series.count_up(&format!("container=\"{}\"", controller_container(cluster)));
     Some(Alert {
         name: "RocketMQControllerMissing",
         severity: "warning",
-        query: format!("{running} < {replicas}\nand on () group({})", series.one("up", "")),
-        lasts: "10m".to_owned(),
+        query: format!("{running} < {replicas}\nand on () group({})", series.select("up", "")),
+        duration: "10m".to_owned(),
         summary: format!(
             "{{{{ $value }}}} of {replicas} controllers answer: without a majority no new master is elected."
         ),
         summary_zh: format!("{replicas} 个控制器中只有 {{{{ $value }}}} 个应答：失去多数派后无法选出新的主节点。"),
         group: None,
-        command: pods(cluster),
+        command: pods_command(cluster),
     })
 }
 
@@ -243,11 +244,11 @@ fn kubectl(cluster: &Cluster) -> String {
     format!("kubectl -n {}", cluster.release.namespace)
 }
 
-fn pods(cluster: &Cluster) -> String {
+fn pods_command(cluster: &Cluster) -> String {
     format!("{} get pods -o wide -l app.kubernetes.io/instance={}", kubectl(cluster), cluster.release.name)
 }
 
-fn logs(cluster: &Cluster) -> String {
+fn logs_command(cluster: &Cluster) -> String {
     let labels = format!(
         "app.kubernetes.io/instance={},app.kubernetes.io/component={}",
         cluster.release.name,
@@ -258,7 +259,7 @@ fn logs(cluster: &Cluster) -> String {
 
 fn mqadmin(cluster: &Cluster, command: &str) -> String {
     if cluster.toolbox.is_none() {
-        return pods(cluster);
+        return pods_command(cluster);
     }
     format!("{} exec deploy/{} -- sh mqadmin {command}", kubectl(cluster), naming::toolbox(&cluster.release.name))
 }

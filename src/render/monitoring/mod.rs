@@ -1,4 +1,4 @@
-//! PromQL queries for the alerts and the Grafana dashboard.
+//! Prometheus queries for the alerts and the Grafana dashboard.
 //!
 //! **Invariant:** every series exists in a live scrape of RocketMQ 5.5.0, which the `alerts` scenario verifies. Every
 //! query selects one cluster, because one Prometheus monitors many.
@@ -31,7 +31,7 @@ pub(super) struct Series {
 }
 
 impl Series {
-    pub(super) fn of(cluster: &Cluster) -> Self {
+    pub(super) fn new(cluster: &Cluster) -> Self {
         let interval = format::seconds(&cluster.monitoring.pod_monitor.interval).unwrap_or(30);
         Self {
             job: format!("{}/{}", cluster.release.namespace, naming::monitoring(&cluster.release.name)),
@@ -40,14 +40,14 @@ impl Series {
     }
 
     /// Returns a selector for the cluster's series of this name, with additional label matchers.
-    fn one(&self, name: &str, matchers: &str) -> String {
+    fn select(&self, name: &str, matchers: &str) -> String {
         let separator = if matchers.is_empty() { "" } else { ", " };
         format!("{name}{{job=\"{}\"{separator}{matchers}}}", self.job)
     }
 
     /// Returns a query for the per-second rate of a counter.
     fn rate(&self, name: &str, matchers: &str) -> String {
-        format!("rate({}[{}])", self.one(name, matchers), self.window)
+        format!("rate({}[{}])", self.select(name, matchers), self.window)
     }
 
     /// Returns a query with one series per broker that was master within the window, so a failed scrape drops none.
@@ -56,13 +56,13 @@ impl Series {
     }
 
     /// Returns a query for the number of Pods that are up, which is 0 if there are none.
-    fn answering(&self, matchers: &str) -> String {
-        format!("(count({} == 1) or vector(0))", self.one("up", matchers))
+    fn count_up(&self, matchers: &str) -> String {
+        format!("(count({} == 1) or vector(0))", self.select("up", matchers))
     }
 }
 
 /// Returns the name of the container that runs a controller.
-fn container_of_controllers(cluster: &Cluster) -> &'static str {
+fn controller_container(cluster: &Cluster) -> &'static str {
     let role = if cluster.has_embedded_controllers() { Role::NameServer } else { Role::Controller };
     Component::Part(role).label()
 }

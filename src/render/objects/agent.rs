@@ -30,7 +30,7 @@ pub(super) const LARGE_HEAP_MIB: u64 = 256;
 static JAR_BASE64: LazyLock<String> = LazyLock::new(|| yaml::to_base64(JAR));
 static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());
     }
@@ -53,7 +53,7 @@ pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
 }
 
 pub(super) fn mount(cluster: &Cluster, role: Role) -> yaml::Value {
-    pod::folder(&cluster.agent_volume(role), &cluster.agent_dir(role))
+    pod::read_only_mount(&cluster.agent_volume(role), &cluster.agent_dir(role))
 }
 
 /// Returns the mount for the main container, if that runs the agent. Some broker Pods run it only in an init container.

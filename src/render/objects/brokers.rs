@@ -2,17 +2,17 @@
 
 use minijinja::context;
 
-use super::java::{self, OWN_FILE};
+use super::java::{self, POD_CONFIG_FILE};
 use super::logback;
 use super::metadata::{Metadata, Pairs};
-use super::network::{File, OpenPort, Port};
-use super::pod::{ContainerFacts, Env, PodFacts};
-use super::probe::{Question, Questions, Timing, Timings};
+use super::network::{File, Port, ServicePort};
+use super::pod::{ContainerSettings, Env, PodSettings};
+use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
 
 use super::{Object, Sink, agent, coordinator, credentials, disruption_budget, network, store, tls, workload};
 use crate::cluster::{BrokerGroup, Cluster, Listener, Member, Replication, Role, naming};
 use crate::diagnostic::Diagnostics;
-use crate::render::own_metrics::OwnMetrics;
+use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{sequence, subtree};
 use crate::render::{Component, broker_config};
 use crate::values::{Exposure, Mode, OnConfigChange, ServiceType};
@@ -34,22 +34,22 @@ const COORDINATED_TIMINGS: Timings = Timings {
 /// A clean shutdown closes the store and all its files. Otherwise, the next start runs crash recovery for minutes.
 const GRACE_PERIOD: u32 = 120;
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let logback = logback::file(cluster, Role::Broker, sink)?;
     for group in &cluster.groups {
-        each_of_group(cluster, group, &logback, sink)?;
+        render_group(cluster, group, &logback, sink)?;
     }
     Ok(())
 }
 
-fn each_of_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &mut Sink) -> Result<(), Diagnostics> {
+fn render_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &mut Sink) -> Result<(), Diagnostics> {
     let (component, name) = (Component::Broker(group.index), &group.stateful_set);
     let mut files: Vec<File> = group.members.iter().map(|member| config_file(cluster, group, member)).collect();
     files.push(logback.clone());
-    files.extend(cluster.acl.iter().map(|acl| credentials::users(acl)));
+    files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
     let checksum = network::checksum(&files);
     files.extend(cluster.has_broker_agent().then(|| agent::forwarder(cluster, Role::Broker, "broker.sh")));
-    sink.put(network::config(Metadata::new(cluster, component, config_name(cluster, name)), files)?)?;
+    sink.put(network::config_map(Metadata::new(cluster, component, config_name(cluster, name)), files)?)?;
     sink.put(network::headless(cluster, component, naming::headless(name), headless_ports(cluster, group)))?;
     for member in &group.members {
         let kind = match *cluster.external.exposure {
@@ -57,7 +57,7 @@ fn each_of_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &
             Exposure::NodePort => ServiceType::NodePort,
             Exposure::LoadBalancer => ServiceType::LoadBalancer,
         };
-        sink.put(network::of_pod(cluster, component, &member.pod, kind, open_ports(group, member, kind)))?;
+        sink.put(network::pod_service(cluster, component, &member.pod, kind, exposed_ports(group, member, kind)))?;
     }
     let size = &cluster.brokers.persistence.size;
     for member in &group.members {
@@ -65,7 +65,7 @@ fn each_of_group(cluster: &Cluster, group: &BrokerGroup, logback: &File, sink: &
             .map_or(Ok(()), |volume| sink.put(volume))?;
     }
     sink.put(stateful_set(cluster, group, checksum))?;
-    sink.put(disruption_budget::of(cluster, component, name.clone()))
+    sink.put(disruption_budget::build(cluster, component, name.clone()))
 }
 
 /// Each mode has its own ConfigMap, because a broker cannot change its mode.
@@ -79,27 +79,27 @@ fn config_name(cluster: &Cluster, stateful_set: &str) -> String {
 }
 
 fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> File {
-    File { name: format!("{}.conf", member.pod), text: broker_config::text(cluster, group, member) }
+    File { name: format!("{}.conf", member.pod), text: broker_config::generate(cluster, group, member) }
 }
 
 /// Returns the ports to expose at the advertised address: the main port for clients, and the VIP port for the other
 /// brokers of the group.
-fn open_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec<OpenPort> {
-    let same = |name, port| OpenPort { name, port, on_nodes: (kind == ServiceType::NodePort).then_some(port) };
+fn exposed_ports(group: &BrokerGroup, member: &Member, kind: ServiceType) -> Vec<ServicePort> {
+    let same = |name, port| ServicePort { name, port, node_port: (kind == ServiceType::NodePort).then_some(port) };
     [same("broker", member.port)].into_iter().chain(group.topic_port(member).map(|port| same("vip", port))).collect()
 }
 
 /// If each replica has its own main port, the Service lists none, even for a single replica: scaling up must not remove
 /// a port. A standalone broker never gets a second replica.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
-    let copies = copy_port(group);
-    let is_alone = !cluster.external.exposure.numbers_members() || copies.is_none();
-    let broker = if is_alone { group.members.first() } else { None };
-    broker.map(|member| ("broker".to_owned(), member.port)).into_iter().chain(copies).collect()
+    let replication = replication_port(group);
+    let has_shared_port = !cluster.external.exposure.numbers_members() || replication.is_none();
+    let broker = if has_shared_port { group.members.first() } else { None };
+    broker.map(|member| ("broker".to_owned(), member.port)).into_iter().chain(replication).collect()
 }
 
 /// Returns the name and number of the replication or Raft port.
-fn copy_port(group: &BrokerGroup) -> Option<Port> {
+fn replication_port(group: &BrokerGroup) -> Option<Port> {
     let (listener, port) = group.copy_port()?;
     Some((if listener == Listener::Raft { "raft" } else { "replication" }.to_owned(), port))
 }
@@ -116,8 +116,8 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         annotations.insert("kubectl.kubernetes.io/default-container".to_owned(), "broker".to_owned());
     }
     let (grace_period, anti_affinity) = (GRACE_PERIOD, *cluster.brokers.anti_affinity);
-    let facts = PodFacts { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
-    let own = context! {
+    let settings = PodSettings { component, process, grace_period, anti_affinity, annotations, uid: group.uid };
+    let extra = context! {
         headless => naming::headless(&name),
         config => config_name(cluster, &name),
         replicas => *cluster.brokers.replicas,
@@ -127,22 +127,22 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: Pairs) -> Obje
         logback_mount => logback::mount(cluster, Role::Broker),
         store => store::store(cluster, &group.store_path, &cluster.brokers.persistence.size),
     };
-    workload("broker-statefulset.yaml.j2", cluster, name, facts, container(cluster, group), own)
+    workload("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra)
 }
 
-fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
+fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
     let (process, users) = (&cluster.brokers.process, credentials::users_option(cluster));
     let args = java::arguments(cluster, process, users, "org.apache.rocketmq.broker.BrokerStartup");
-    let config = format!("{}/{OWN_FILE}", credentials::config_dir(cluster, Role::Broker));
-    let server = java::server(cluster, args, config, with_rocksdb_directory(cluster, Env::of_pod()));
-    ContainerFacts {
-        env: tls::for_scripts(cluster, server.env),
-        ports: container_ports(group).into_iter().chain(OwnMetrics::of_group(cluster, group).port()).collect(),
+    let config = format!("{}/{POD_CONFIG_FILE}", credentials::config_dir(cluster, Role::Broker));
+    let server = java::server(cluster, args, config, with_rocksdb_directory(cluster, Env::pod_identity()));
+    ContainerSettings {
+        env: tls::script_env(cluster, server.env),
+        ports: container_ports(group).into_iter().chain(BuiltinMetrics::for_group(cluster, group).port()).collect(),
         probes: Some((
-            questions(cluster, group),
+            probe_handlers(cluster, group),
             if cluster.has_coordinator() { &COORDINATED_TIMINGS } else { &TIMINGS },
         )),
-        before_stop: if matches!(group.replication, Replication::Controller) {
+        pre_stop: if matches!(group.replication, Replication::Controller) {
             agent::probe(cluster, Role::Broker, "hand-over")
         } else {
             Vec::new()
@@ -153,8 +153,8 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerFacts {
 
 /// Makes `RocksDB` extract its 12 MiB native library under a fixed name, which each start overwrites.
 ///
-/// By default the name is random, and a killed JVM leaves the file behind until the kubelet evicts the Pod for a full `/tmp`.
-/// No other server loads `RocksDB`, and Netty and JNA delete their libraries after loading them.
+/// By default the name is random, and a killed JVM leaves the file behind until the kubelet evicts the Pod for a full
+/// `/tmp`. No other server loads `RocksDB`, and Netty and JNA delete their libraries after loading them.
 fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
     let extra = &cluster.brokers.process.workload.extra_env;
     if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra) } else { env }
@@ -162,17 +162,17 @@ fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
 
 /// All Pods of a StatefulSet declare the same ports, so each declares the ports of all replicas.
 fn container_ports(group: &BrokerGroup) -> Vec<Port> {
-    let copies = copy_port(group);
+    let replication = replication_port(group);
     match group.members.first() {
         Some(member) if group.has_one_port() => {
             let vip = group.topic_port(member).map(|port| ("vip".to_owned(), port));
-            [("broker".to_owned(), member.port)].into_iter().chain(vip).chain(copies).collect()
+            [("broker".to_owned(), member.port)].into_iter().chain(vip).chain(replication).collect()
         }
         _ => {
             let broker = |member: &Member| (format!("broker-{}", member.ordinal), member.port);
             let vip = |member: &Member| group.topic_port(member).map(|port| (format!("vip-{}", member.ordinal), port));
-            let own = group.members.iter().map(broker);
-            own.chain(group.members.iter().filter_map(vip)).chain(copies).collect()
+            let main = group.members.iter().map(broker);
+            main.chain(group.members.iter().filter_map(vip)).chain(replication).collect()
         }
     }
 }
@@ -181,13 +181,13 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
 ///
 /// A broker opens that port just before its main port, after store recovery. The replication port is unsuitable:
 /// RocketMQ treats every connection to it as a slave, and logs an error if it sends no data.
-fn questions(cluster: &Cluster, group: &BrokerGroup) -> Questions {
+fn probe_handlers(cluster: &Cluster, group: &BrokerGroup) -> ProbeHandlers {
     let port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
     if !cluster.has_broker_agent() {
-        return Questions::port(port.unwrap_or(group.copy_port));
+        return ProbeHandlers::port(port.unwrap_or(group.copy_port));
     }
-    let check = |name| Question::Command(agent::probe(cluster, Role::Broker, name));
-    let started = port.map_or_else(|| check("alive"), Question::Port);
-    let alive = if cluster.has_coordinator() { check("live") } else { started.clone() };
-    Questions { started, alive, ready: check("in-sync") }
+    let check = |name| ProbeHandler::Command(agent::probe(cluster, Role::Broker, name));
+    let startup = port.map_or_else(|| check("alive"), ProbeHandler::Port);
+    let liveness = if cluster.has_coordinator() { check("live") } else { startup.clone() };
+    ProbeHandlers { startup, liveness, readiness: check("in-sync") }
 }

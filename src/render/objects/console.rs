@@ -3,13 +3,13 @@
 use minijinja::context;
 
 use super::metadata::{Metadata, pairs, selector};
-use super::pod::{ContainerFacts, Env, PodFacts, file};
-use super::probe::{Questions, SPRING_BOOT};
+use super::pod::{ContainerSettings, Env, PodSettings, file_mount};
+use super::probe::{ProbeHandlers, SPRING_BOOT};
 use super::{Object, Sink, network, object, workload};
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::subtree::{mapping, port_or_nothing, sequence, subtree, text_or_nothing};
+use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
 use crate::values::{AntiAffinity, Ingress, ServiceType};
 use crate::yaml;
 
@@ -24,41 +24,41 @@ const USERS_FILE: &str = "users.properties";
 const STICKY_INGRESS: (&str, &str) = ("nginx.ingress.kubernetes.io/affinity", "cookie");
 const STICKY_SERVICE: (&str, &str) = ("traefik.ingress.kubernetes.io/service.sticky.cookie", "true");
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let Some(console) = &cluster.console else { return Ok(()) };
     sink.put(service(cluster, console))?;
-    if let Some(wanted) = &console.ingress {
-        sink.put(ingress(cluster, console, wanted))?;
+    if let Some(spec) = &console.ingress {
+        sink.put(ingress(cluster, console, spec))?;
     }
     sink.put(deployment(cluster, console))
 }
 
 fn service(cluster: &Cluster, console: &Console) -> Object {
     let node_port = if *console.service == ServiceType::NodePort { console.node_port.as_ref() } else { None };
-    let own = context! {
-        session_affinity => subtree(text_or_nothing(if console.has_sessions() { "ClientIP" } else { "" })),
+    let extra = context! {
+        session_affinity => subtree(text_or_null(if console.has_sessions() { "ClientIP" } else { "" })),
         selector => pairs(selector(cluster, COMPONENT)),
         port => console.port,
-        node_port => subtree(port_or_nothing(node_port.map(|port| **port))),
+        node_port => subtree(port_or_null(node_port.map(|port| **port))),
     };
     let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
     meta.annotations.extend(sticky(console, STICKY_SERVICE));
-    network::open(cluster, "console-service.yaml.j2", meta, *console.service, own)
+    network::service(cluster, "console-service.yaml.j2", meta, *console.service, extra)
 }
 
-fn ingress(cluster: &Cluster, console: &Console, wanted: &Ingress) -> Object {
+fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
     let mut meta = Metadata::new(cluster, COMPONENT, naming::console(&cluster.release.name));
     meta.annotations.extend(sticky(console, STICKY_INGRESS));
-    meta.annotations.extend(wanted.annotations.clone());
-    let hosts = ("hosts", sequence([wanted.host.as_str().into()]));
-    let tls = || sequence([mapping([hosts, ("secretName", wanted.tls_secret.as_str().into())])]);
-    let own = context! {
-        class => subtree(text_or_nothing(&wanted.class_name)),
-        tls => subtree(if wanted.tls_secret.is_empty() { yaml::Value::Null } else { tls() }),
-        host => &wanted.host,
+    meta.annotations.extend(spec.annotations.clone());
+    let hosts = ("hosts", sequence([spec.host.as_str().into()]));
+    let tls = || sequence([mapping([hosts, ("secretName", spec.tls_secret.as_str().into())])]);
+    let extra = context! {
+        class => subtree(text_or_null(&spec.class_name)),
+        tls => subtree(if spec.tls_secret.is_empty() { yaml::Value::Null } else { tls() }),
+        host => &spec.host,
         port => console.port,
     };
-    object("console-ingress.yaml.j2", meta, own)
+    object("console-ingress.yaml.j2", meta, extra)
 }
 
 fn sticky(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
@@ -66,15 +66,16 @@ fn sticky(console: &Console, (name, value): (&str, &str)) -> Option<(String, Str
 }
 
 fn deployment(cluster: &Cluster, console: &Console) -> Object {
-    let facts = PodFacts { anti_affinity: AntiAffinity::Preferred, ..PodFacts::of(&console.process) };
+    let settings = PodSettings { anti_affinity: AntiAffinity::Preferred, ..PodSettings::new(&console.process) };
     let users = if let Login::Users(secret) = &console.login { Some(secret) } else { None };
-    let own = context! {
+    let users_mount = users.map(|_| file_mount("users", format!("{DATA_PATH}/{USERS_FILE}"), USERS_FILE));
+    let extra = context! {
         replicas => *console.replicas,
-        users_mount => subtree(sequence(users.map(|_| file("users", format!("{DATA_PATH}/{USERS_FILE}"), USERS_FILE)))),
+        users_mount => subtree(sequence(users_mount)),
         users_volume => subtree(sequence(users.map(|secret| users_volume(secret)))),
     };
     let name = naming::console(&cluster.release.name);
-    workload("console-deployment.yaml.j2", cluster, name, facts, container(cluster, console), own)
+    workload("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra)
 }
 
 fn users_volume(secret: &str) -> yaml::Value {
@@ -87,7 +88,7 @@ fn users_volume(secret: &str) -> yaml::Value {
 ///
 /// The Actuator endpoints stay disabled: console 2.1.0 serves a heap dump, which contains the administrator's password,
 /// to anyone who knows a default password.
-fn container(cluster: &Cluster, console: &Console) -> ContainerFacts {
+fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
     let (servers, port) = (&cluster.name_servers.address_list, u32::from(console.port));
     let mut env = Env::default()
         .set("JAVA_TOOL_OPTIONS", &format!("-Duser.home=/tmp -Duser.timezone={}", cluster.timezone))
@@ -114,5 +115,10 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerFacts {
         env = env.secret("ROCKETMQ_CONFIG_SECRETKEY", &acl.admin_secret, "password");
     }
     let ports = vec![("http".to_owned(), port)];
-    ContainerFacts { env, ports, probes: Some((Questions::port(port), &SPRING_BOOT)), ..ContainerFacts::default() }
+    ContainerSettings {
+        env,
+        ports,
+        probes: Some((ProbeHandlers::port(port), &SPRING_BOOT)),
+        ..ContainerSettings::default()
+    }
 }

@@ -2,18 +2,18 @@
 
 use minijinja::{Value, context};
 
-use super::java::{self, CONFIG_DIR, OWN_FILE};
+use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
 use super::metadata::{Metadata, Pairs};
 use super::network::{File, Port};
-use super::pod::{ContainerFacts, Env, PodFacts};
-use super::probe::{Question, Questions, Timing, Timings};
+use super::pod::{ContainerSettings, Env, PodSettings};
+use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
 
 use super::{Object, Sink, disruption_budget, network, store as storage, workload};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::own_metrics::OwnMetrics;
+use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::rocketmq::{ports, properties};
 
 const COMPONENT: Component = Component::Part(Role::Controller);
@@ -36,34 +36,34 @@ pub(super) const TIMINGS: Timings = Timings {
 ///
 /// Other errors from the same logger do not fail the probe. After 1,000 entries, each start logs an error about a
 /// snapshot that RocketMQ never populates, and then reads the log instead.
-const COUNTS: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
+const EPOCH_LIVENESS_COMMAND: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
 
 pub(super) fn port() -> Port {
     ("controller".to_owned(), ports::CONTROLLER.into())
 }
 
 /// Returns the probe handlers for a container that runs a controller.
-pub(super) fn questions(port: u32) -> Questions {
-    Questions {
-        alive: Question::Command(COUNTS.iter().map(|word| (*word).to_owned()).collect()),
-        ..Questions::port(port)
+pub(super) fn probe_handlers(port: u32) -> ProbeHandlers {
+    ProbeHandlers {
+        liveness: ProbeHandler::Command(EPOCH_LIVENESS_COMMAND.iter().map(|arg| (*arg).to_owned()).collect()),
+        ..ProbeHandlers::port(port)
     }
 }
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let Some(controllers) = &cluster.controllers else { return Ok(()) };
     let Some(process) = &controllers.process else { return Ok(()) };
     let name = &controllers.stateful_set;
     let mut files = files(cluster, controllers, &[]);
     files.push(logback::file(cluster, Role::Controller, sink)?);
     let checksum = network::checksum(&files);
-    sink.put(network::config(Metadata::new(cluster, COMPONENT, naming::config(name, "")), files)?)?;
+    sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::config(name, "")), files)?)?;
     sink.put(network::headless(cluster, COMPONENT, naming::headless(name), vec![port()]))?;
     for volume in volumes(cluster, COMPONENT, controllers) {
         sink.put(volume)?;
     }
     sink.put(stateful_set(cluster, controllers, process, checksum))?;
-    sink.put(disruption_budget::of(cluster, COMPONENT, name.clone()))
+    sink.put(disruption_budget::build(cluster, COMPONENT, name.clone()))
 }
 
 /// Returns the config file of each controller, starting with the `extra` settings.
@@ -71,11 +71,11 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
 /// A silent broker failure is detected by the next heartbeat scan, which runs every second instead of every five. A new
 /// leader has no heartbeats yet, so it waits for all brokers to reconnect before it looks for inactive masters.
 /// Otherwise it would replace a healthy master, which keeps accepting messages that are then lost (5.5.0).
-pub(super) fn files(cluster: &Cluster, controllers: &Controllers, more: &[(&str, &str)]) -> Vec<File> {
-    let metrics: Vec<_> = OwnMetrics::of_controllers(cluster).settings().collect();
+pub(super) fn files(cluster: &Cluster, controllers: &Controllers, extra: &[(&str, &str)]) -> Vec<File> {
+    let metrics: Vec<_> = BuiltinMetrics::for_controllers(cluster).settings().collect();
     let file = |ordinal| {
         let id = format!("n{ordinal}");
-        let own = [
+        let settings = [
             ("controllerDLegerGroup", controllers.stateful_set.as_str()),
             ("controllerDLegerPeers", &controllers.peers),
             ("controllerDLegerSelfId", &id),
@@ -84,7 +84,7 @@ pub(super) fn files(cluster: &Cluster, controllers: &Controllers, more: &[(&str,
             ("scanNotActiveBrokerInterval", "1000"),
         ];
         let metrics = metrics.iter().map(|(key, value)| (*key, value.as_str()));
-        let text = properties::write(more.iter().copied().chain(own).chain(metrics));
+        let text = properties::write(extra.iter().copied().chain(settings).chain(metrics));
         File { name: format!("{}.conf", naming::pod(&controllers.stateful_set, ordinal)), text }
     };
     (0..*controllers.replicas).map(file).collect()
@@ -106,25 +106,28 @@ pub(super) fn volumes(cluster: &Cluster, component: Component, controllers: &Con
 
 fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process, checksum: Pairs) -> Object {
     let name = &controllers.stateful_set;
-    let facts =
-        PodFacts { anti_affinity: *cluster.brokers.anti_affinity, annotations: checksum, ..PodFacts::of(process) };
-    let own = context! {
+    let settings = PodSettings {
+        anti_affinity: *cluster.brokers.anti_affinity,
+        annotations: checksum,
+        ..PodSettings::new(process)
+    };
+    let extra = context! {
         headless => naming::headless(name),
         config => naming::config(name, ""),
         replicas => *controllers.replicas,
         store => store(cluster, controllers),
     };
-    workload("controller-statefulset.yaml.j2", cluster, name.clone(), facts, container(cluster, process), own)
+    workload("controller-statefulset.yaml.j2", cluster, name.clone(), settings, container(cluster, process), extra)
 }
 
-fn container(cluster: &Cluster, process: &Process) -> ContainerFacts {
+fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     let args = java::arguments(cluster, process, None, "org.apache.rocketmq.controller.ControllerStartup");
-    let metrics = OwnMetrics::of_controllers(cluster).port();
-    let config = format!("{CONFIG_DIR}/{OWN_FILE}");
+    let metrics = BuiltinMetrics::for_controllers(cluster).port();
+    let config = format!("{CONFIG_DIR}/{POD_CONFIG_FILE}");
 
-    ContainerFacts {
+    ContainerSettings {
         ports: [port()].into_iter().chain(metrics).collect(),
-        probes: Some((questions(ports::CONTROLLER.into()), &TIMINGS)),
-        ..java::server(cluster, args, config, Env::of_pod())
+        probes: Some((probe_handlers(ports::CONTROLLER.into()), &TIMINGS)),
+        ..java::server(cluster, args, config, Env::pod_identity())
     }
 }

@@ -29,12 +29,12 @@ const USERS_FILE: &str = "users.yml";
 /// The init container and volumes that provide credentials to a Pod.
 #[derive(Default)]
 pub(super) struct Credentials {
-    pub(super) first: Option<yaml::Value>,
+    pub(super) init_container: Option<yaml::Value>,
     pub(super) volumes: Vec<yaml::Value>,
 }
 
 /// Returns true if a role's config file is merged with a Secret.
-fn joins_config(cluster: &Cluster, role: Role) -> bool {
+fn merges_config(cluster: &Cluster, role: Role) -> bool {
     match role {
         Role::Broker => cluster.acl.is_some() || !cluster.brokers.config_secret.is_empty(),
         _ => cluster.acl.is_some() && role == Role::Proxy,
@@ -43,37 +43,40 @@ fn joins_config(cluster: &Cluster, role: Role) -> bool {
 
 /// Returns the directory from which a role reads its config files.
 pub(super) fn config_dir(cluster: &Cluster, role: Role) -> &'static str {
-    if joins_config(cluster, role) { DIR } else { CONFIG_DIR }
+    if merges_config(cluster, role) { DIR } else { CONFIG_DIR }
 }
 
 /// Returns the main container's mount for the merged files.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    if joins_config(cluster, role) {
-        return Some(pod::folder(VOLUME, DIR));
+    if merges_config(cluster, role) {
+        return Some(pod::read_only_mount(VOLUME, DIR));
     }
     cluster.acl.as_ref()?;
     match role {
-        Role::Broker | Role::Proxy | Role::Topics => Some(pod::folder(VOLUME, DIR)),
-        Role::Toolbox | Role::SmokeTest => Some(tools(cluster)),
+        Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(VOLUME, DIR)),
+        Role::Toolbox | Role::SmokeTest => Some(tools_mount(cluster)),
         Role::NameServer | Role::Controller | Role::Console | Role::Exporter => None,
     }
 }
 
 /// Returns the init container and volumes for the Pods of a role.
-pub(super) fn of(cluster: &Cluster, role: Role) -> Credentials {
+pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     if mount(cluster, role).is_none() {
         return Credentials::default();
     }
-    let config = joins_config(cluster, role).then(|| pod::folder("config", CONFIG_DIR));
-    let mounts = config.into_iter().chain([pod::folder(SECRETS, SECRETS_DIR), pod::writable(VOLUME, DIR)]).collect();
-    let own_lines = Some(&cluster.brokers.config_secret).filter(|name| role == Role::Broker && !name.is_empty());
-    let of_accounts = cluster.acl.iter().flat_map(|acl| accounts(acl, role));
-    let sources = of_accounts.chain(own_lines.map(|name| secret(name, "", &[CONFIG_KEY])));
-    let scripts = [(cluster.acl.is_some(), SCRIPT), (own_lines.is_some(), CONFIG_SCRIPT)];
+    let config = merges_config(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
+    let mounts = config
+        .into_iter()
+        .chain([pod::read_only_mount(SECRETS, SECRETS_DIR), pod::writable_mount(VOLUME, DIR)])
+        .collect();
+    let config_secret = Some(&cluster.brokers.config_secret).filter(|name| role == Role::Broker && !name.is_empty());
+    let account_sources = cluster.acl.iter().flat_map(|acl| account_secrets(acl, role));
+    let sources = account_sources.chain(config_secret.map(|name| secret_projection(name, "", &[CONFIG_KEY])));
+    let scripts = [(cluster.acl.is_some(), SCRIPT), (config_secret.is_some(), CONFIG_SCRIPT)];
     let text: String = scripts.iter().filter(|(is_needed, _)| *is_needed).map(|(_, script)| *script).collect();
     let in_memory = mapping([("medium", "Memory".into()), ("sizeLimit", "1Mi".into())]);
     Credentials {
-        first: Some(pod::script(cluster, VOLUME, &text, Env::default(), mounts)),
+        init_container: Some(pod::script_container(cluster, VOLUME, &text, Env::default(), mounts)),
         volumes: vec![
             mapping([("name", SECRETS.into()), ("projected", mapping([("sources", sequence(sources))]))]),
             mapping([("name", VOLUME.into()), ("emptyDir", in_memory)]),
@@ -82,50 +85,56 @@ pub(super) fn of(cluster: &Cluster, role: Role) -> Credentials {
 }
 
 /// Returns the Secret projections that a role needs. Only brokers need those of the users, because they create them.
-fn accounts(acl: &Acl, role: Role) -> Vec<yaml::Value> {
+fn account_secrets(acl: &Acl, role: Role) -> Vec<yaml::Value> {
     let users = if role == Role::Broker { acl.users.as_slice() } else { &[] };
-    let admin = secret(&acl.admin_secret, "admin/", &["username", "password"]);
-    let of_users = users.iter().map(|user| secret(&user.secret, &format!("{}/", user.name), &["password"]));
-    [admin].into_iter().chain(of_users).collect()
+    let admin = secret_projection(&acl.admin_secret, "admin/", &["username", "password"]);
+    let user_sources =
+        users.iter().map(|user| secret_projection(&user.secret, &format!("{}/", user.name), &["password"]));
+    [admin].into_iter().chain(user_sources).collect()
 }
 
 /// Mounts credentials for `mqadmin` over `conf/tools.yml`, which holds well-known defaults in the image.
-fn tools(cluster: &Cluster) -> yaml::Value {
-    pod::file(VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
+fn tools_mount(cluster: &Cluster) -> yaml::Value {
+    pod::file_mount(VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
 }
 
 /// Returns the mount for the credentials with which toolbox scripts sign requests.
-pub(super) fn account(cluster: &Cluster) -> Option<yaml::Value> {
-    cluster.acl.as_ref().map(|_| pod::file(VOLUME, format!("{DIR}/account"), "account"))
+pub(super) fn account_mount(cluster: &Cluster) -> Option<yaml::Value> {
+    cluster.acl.as_ref().map(|_| pod::file_mount(VOLUME, format!("{DIR}/account"), "account"))
 }
 
-fn secret(name: &str, folder: &str, keys: &[&str]) -> yaml::Value {
-    let item = |key: &&str| mapping([("key", (*key).into()), ("path", format!("{folder}{key}").into())]);
+fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value {
+    let item = |key: &&str| mapping([("key", (*key).into()), ("path", format!("{directory}{key}").into())]);
     mapping([("secret", mapping([("name", name.into()), ("items", sequence(keys.iter().map(item)))]))])
 }
 
 /// Returns the ACL 1.0 file with the declared users. A 5.x broker creates missing users from it at each start, also on
 /// a new volume. Each `secretKey` here is only the path of the mounted password file.
-pub(super) fn users(acl: &Acl) -> File {
+pub(super) fn users_file(acl: &Acl) -> File {
     let mut text = String::from("accounts:\n");
     for user in &acl.users {
         // Writing to a String cannot fail.
         let _ = writeln!(text, "- accessKey: \"{0}\"\n  secretKey: {0}/password\n  admin: false", user.name);
-        permissions(&mut text, ["defaultTopicPerm", "topicPerms"], &user.rules, |rule| &rule.topic);
-        permissions(&mut text, ["defaultGroupPerm", "groupPerms"], &user.rules, |rule| &rule.group);
+        write_permissions(&mut text, ["defaultTopicPerm", "topicPerms"], &user.rules, |rule| &rule.topic);
+        write_permissions(&mut text, ["defaultGroupPerm", "groupPerms"], &user.rules, |rule| &rule.group);
     }
     File { name: USERS_FILE.to_owned(), text }
 }
 
 /// Writes the permissions for topics or consumer groups. The default is `DENY`, unless there is a rule for `*`.
-fn permissions(text: &mut String, [default, list]: [&str; 2], rules: &[AccessRule], name: fn(&AccessRule) -> &String) {
+fn write_permissions(
+    text: &mut String,
+    [default, list]: [&str; 2],
+    rules: &[AccessRule],
+    name: fn(&AccessRule) -> &String,
+) {
     let allowed = |rule: &AccessRule| match rule.allow {
         Permission::Publish => "PUB",
         Permission::Subscribe => "SUB",
         Permission::Both => "PUB|SUB",
     };
-    let for_all = rules.iter().find(|rule| name(rule) == "*").map_or("DENY", allowed);
-    let _ = writeln!(text, "  {default}: {for_all}");
+    let default_permission = rules.iter().find(|rule| name(rule) == "*").map_or("DENY", allowed);
+    let _ = writeln!(text, "  {default}: {default_permission}");
     let mut named = rules.iter().filter(|rule| !["", "*"].contains(&name(rule).as_str())).peekable();
     if named.peek().is_some() {
         let _ = writeln!(text, "  {list}:");
@@ -137,6 +146,6 @@ fn permissions(text: &mut String, [default, list]: [&str; 2], rules: &[AccessRul
 
 /// Returns the JVM option with the path of the ACL file, which RocketMQ resolves relative to `ROCKETMQ_HOME`.
 pub(super) fn users_option(cluster: &Cluster) -> Option<String> {
-    let up = "../".repeat(cluster.image.home.split('/').filter(|part| !part.is_empty()).count());
+    let up = "../".repeat(cluster.image.home.split('/').filter(|segment| !segment.is_empty()).count());
     cluster.acl.as_ref().map(|_| format!("-Drocketmq.acl.plain.file={up}{}/{USERS_FILE}", DIR.trim_start_matches('/')))
 }

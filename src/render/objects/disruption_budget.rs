@@ -9,11 +9,12 @@ use crate::render::Component;
 use crate::render::subtree::subtree;
 use crate::values::PersistenceType;
 
-/// Returns the PodDisruptionBudget of a component. Kubernetes' default policy is left out, so that no field changes for it.
-pub(super) fn of(cluster: &Cluster, component: Component, name: String) -> Object {
+/// Returns the PodDisruptionBudget of a component. Kubernetes' default policy is left out, so that no field changes for
+/// it.
+pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Object {
     let policy = if can_always_evict_unready(cluster, component) { "AlwaysAllow" } else { "" };
-    let own = context! { selector => pairs(selector(cluster, component)), unhealthy_pods => subtree(policy) };
-    object("disruption-budget.yaml.j2", Metadata::new(cluster, component, name), own)
+    let extra = context! { selector => pairs(selector(cluster, component)), unhealthy_pods => subtree(policy) };
+    object("disruption-budget.yaml.j2", Metadata::new(cluster, component, name), extra)
 }
 
 /// Returns true if evicting an unready Pod loses nothing that the PodDisruptionBudget protects.
@@ -21,14 +22,15 @@ pub(super) fn of(cluster: &Cluster, component: Component, name: String) -> Objec
 /// By default, an unready Pod blocks a drain unless all other Pods are ready. A single unready Pod always blocks it.
 fn can_always_evict_unready(cluster: &Cluster, component: Component) -> bool {
     let has_controller = match component {
-        // An unready replica may be catching up, or be the only one with the latest messages. Probes also time out on all
-        // replicas at once under load. A single broker can be evicted while it is ready, so blocking protects nothing.
+        // An unready replica may be catching up, or be the only one with the latest messages. Probes also time out on
+        // all replicas at once under load. A single broker can be evicted while it is ready, so blocking protects
+        // nothing.
         Component::Broker(_) => return *cluster.brokers.replicas == 1,
         Component::Part(Role::NameServer) => cluster.has_embedded_controllers(),
         component => component == Component::Part(Role::Controller),
     };
-    // Name servers and proxies keep no state. An unready controller has no open port, so it is not part of the quorum, but
-    // its Raft log must follow it to the next Pod.
+    // Name servers and proxies keep no state. An unready controller has no open port, so it is not part of the quorum,
+    // but its Raft log must follow it to the next Pod.
     let has_claims = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
     !has_controller || has_claims
 }

@@ -1,12 +1,12 @@
 //! The command line of the JVMs that `rmq` starts directly, so that the JVM is PID 1 and receives SIGTERM.
 
-use super::pod::{ContainerFacts, Env};
+use super::pod::{ContainerSettings, Env};
 use super::{agent, logback, tls};
 pub(super) use crate::cluster::naming::CONFIG_DIR;
 use crate::cluster::{Cluster, Jvm, Process};
 
 /// The name of a per-Pod config file. The kubelet expands the variable.
-pub(super) const OWN_FILE: &str = "$(POD_NAME).conf";
+pub(super) const POD_CONFIG_FILE: &str = "$(POD_NAME).conf";
 
 /// The JVM's `user.home`, under which RocketMQ writes its logs and little else.
 const USER_HOME: &str = "/home/rocketmq";
@@ -37,16 +37,16 @@ pub(super) fn arguments(cluster: &Cluster, process: &Process, option: Option<Str
 }
 
 /// Returns a container that runs Java with these arguments and reads this config file.
-pub(super) fn server(cluster: &Cluster, mut args: Vec<String>, config: String, env: Env) -> ContainerFacts {
+pub(super) fn server(cluster: &Cluster, mut args: Vec<String>, config: String, env: Env) -> ContainerSettings {
     args.extend(["-c".to_owned(), config]);
     let env = env.set("ROCKETMQ_HOME", &cluster.image.home);
-    ContainerFacts { command: vec!["java".to_owned()], args, env, ..ContainerFacts::default() }
+    ContainerSettings { command: vec!["java".to_owned()], args, env, ..ContainerSettings::default() }
 }
 
 /// Sets `JAVA_TOOL_OPTIONS` for JVMs that a script or a user starts.
 ///
 /// A UID that the image does not know has no home directory, so `mqadmin` could not write its log.
-pub(super) fn for_tools(cluster: &Cluster, env: Env) -> Env {
+pub(super) fn tool_env(cluster: &Cluster, env: Env) -> Env {
     let home = (!cluster.has_fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
     let options: Vec<String> = home.into_iter().chain(tls::client_option(cluster).map(str::to_owned)).collect();
     if options.is_empty() { env } else { env.set("JAVA_TOOL_OPTIONS", &options.join(" ")) }

@@ -5,7 +5,7 @@
 use super::java::CONFIG_DIR;
 use super::metadata::Metadata;
 use super::network::{self, File};
-use super::pod::{self, Env, Helper};
+use super::pod::{self, Env, HelperContainer};
 use super::{Object, agent, credentials};
 use crate::cluster::{Cluster, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -14,27 +14,27 @@ use crate::render::subtree::mapping;
 use crate::yaml;
 
 /// The name of the script, which is mounted next to `mqadmin`.
-const FILE: &str = "broker-groups";
+const SCRIPT_NAME: &str = "broker-groups";
 /// An additional name for the script when another cluster is joined.
-const OF_OLD_CLUSTER: &str = "old-cluster";
+const OLD_CLUSTER_ALIAS: &str = "old-cluster";
 const VOLUME: &str = "rmq-scripts";
 
 /// Returns the init container that checks that the broker name is unused in the other cluster.
-pub(super) fn ask(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
+pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     if !matches!(component, Component::Broker(_)) || !is_joined(cluster) {
         return None;
     }
     let env = env(cluster, Env::default()).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
-    let parts = Helper {
+    let container = HelperContainer {
         name: "join",
         command: agent::command(cluster, Role::Broker),
         args: vec!["join".to_owned()],
         env: env.field("POD_NAME", "metadata.name"),
         cpu: "10m",
         memory: agent::MEMORY,
-        mounts: vec![pod::folder("config", CONFIG_DIR), agent::mount(cluster, Role::Broker)],
+        mounts: vec![pod::read_only_mount("config", CONFIG_DIR), agent::mount(cluster, Role::Broker)],
     };
-    Some(pod::helper(cluster, parts))
+    Some(pod::helper_container(cluster, container))
 }
 
 fn is_joined(cluster: &Cluster) -> bool {
@@ -53,9 +53,9 @@ pub(super) fn scripts(cluster: &Cluster, component: Component) -> Option<Result<
     // The command reads the metadata of all topics and consumer groups.
     let text =
         format!("RMQ_AGENT_HEAP=${{RMQ_AGENT_HEAP:-{}m}} exec {run} broker-groups \"$@\"\n", agent::LARGE_HEAP_MIB);
-    let file = File { name: FILE.to_owned(), text };
+    let file = File { name: SCRIPT_NAME.to_owned(), text };
     let name = naming::toolbox(&cluster.release.name);
-    has_script(cluster, Role::Toolbox).then(|| network::config(Metadata::new(cluster, component, name), vec![file]))
+    has_script(cluster, Role::Toolbox).then(|| network::config_map(Metadata::new(cluster, component, name), vec![file]))
 }
 
 /// Returns the volume for the script's ConfigMap.
@@ -69,9 +69,9 @@ pub(super) fn mounts(cluster: &Cluster, role: Role) -> Vec<yaml::Value> {
     if !has_script(cluster, role) {
         return Vec::new();
     }
-    let names = [Some(FILE), is_joined(cluster).then_some(OF_OLD_CLUSTER)];
-    let script = |name: &str| pod::file(VOLUME, format!("{}/bin/{name}", cluster.image.home), FILE);
-    names.into_iter().flatten().map(script).chain(credentials::account(cluster)).collect()
+    let names = [Some(SCRIPT_NAME), is_joined(cluster).then_some(OLD_CLUSTER_ALIAS)];
+    let script = |name: &str| pod::file_mount(VOLUME, format!("{}/bin/{name}", cluster.image.home), SCRIPT_NAME);
+    names.into_iter().flatten().map(script).chain(credentials::account_mount(cluster)).collect()
 }
 
 fn has_script(cluster: &Cluster, role: Role) -> bool {

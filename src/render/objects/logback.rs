@@ -14,7 +14,7 @@ use crate::render::subtree::{sequence, subtree};
 use crate::yaml;
 
 /// The number of rotated log files to keep.
-const OLD_FILES: u64 = 7;
+const ROTATED_FILES: u64 = 7;
 
 /// 5.x loggers that write dozens of lines a second while idle (measured on 5.1.4), and the logger that writes four
 /// lines per connection, including probes.
@@ -33,8 +33,8 @@ pub(super) fn file(cluster: &Cluster, role: Role, sink: &mut Sink) -> Result<Fil
     quiet.extend((role == Role::Proxy).then_some("RocketmqProxyWatermark"));
     let context = context! {
         name => role.label(),
-        old_files => OLD_FILES,
-        file_kilobytes => *cluster.logs.size_limit / 2 / (OLD_FILES + 1) / 1024,
+        old_files => ROTATED_FILES,
+        file_kilobytes => *cluster.logs.size_limit / 2 / (ROTATED_FILES + 1) / 1024,
         stdout => cluster.logs.stdout,
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,
@@ -49,7 +49,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Value {
         return subtree(yaml::Value::Null);
     }
     let name = file_name(cluster, role);
-    subtree(sequence([pod::file("config", format!("{}/conf/{name}", cluster.image.home), &name)]))
+    subtree(sequence([pod::file_mount("config", format!("{}/conf/{name}", cluster.image.home), &name)]))
 }
 
 /// Returns the system property that makes both the server and its embedded client use this configuration.

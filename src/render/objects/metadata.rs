@@ -16,7 +16,7 @@ const WAVE_BROKERS: u32 = 2;
 const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
-const ASKED: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
+const CONFIRM_PRUNE: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
 
 /// Protects local PVs: `helm uninstall` keeps the PVCs, but would delete the PVs that they are bound to.
 const HELM_POLICY: &str = "helm.sh/resource-policy";
@@ -36,43 +36,56 @@ type Pair = (String, String);
 impl Metadata {
     /// Returns the metadata of an object in the cluster's namespace, with the user's labels and annotations.
     pub(super) fn new(cluster: &Cluster, component: Component, name: String) -> Self {
-        Self::with(cluster, component, name, in_wave(wave(cluster, component)))
+        Self::with_annotations(cluster, component, name, wave_annotation(wave(cluster, component)))
     }
 
     /// Like [`Self::new`], but in the last sync wave: for an object that no Pod of the cluster depends on.
     pub(super) fn for_clients(cluster: &Cluster, component: Component, name: String) -> Self {
-        Self::with(cluster, component, name, in_wave(last_wave(cluster)))
+        Self::with_annotations(cluster, component, name, wave_annotation(last_wave(cluster)))
     }
 
     /// Adds labels by which other tools select the object.
-    pub(super) fn labelled(mut self, labels: &Pairs) -> Self {
+    pub(super) fn with_labels(mut self, labels: &Pairs) -> Self {
         self.labels.extend(labels.clone());
         self
     }
 
     /// Returns the metadata of a workload. Argo CD needs confirmation to prune that of a broker group.
-    pub(super) fn of_workload(cluster: &Cluster, component: Component, name: String) -> Self {
-        let asked = matches!(component, Component::Broker(_)).then(|| (ASKED.0.to_owned(), ASKED.1.to_owned()));
-        Self::with(cluster, component, name, in_wave(wave(cluster, component)).into_iter().chain(asked))
+    pub(super) fn for_workload(cluster: &Cluster, component: Component, name: String) -> Self {
+        let confirm =
+            matches!(component, Component::Broker(_)).then(|| (CONFIRM_PRUNE.0.to_owned(), CONFIRM_PRUNE.1.to_owned()));
+        Self::with_annotations(
+            cluster,
+            component,
+            name,
+            wave_annotation(wave(cluster, component)).into_iter().chain(confirm),
+        )
     }
 
     /// Returns the metadata of a PV, which is cluster-scoped and must be kept as long as its PVC.
-    pub(super) fn of_volume(cluster: &Cluster, component: Component, name: String) -> Self {
+    pub(super) fn for_volume(cluster: &Cluster, component: Component, name: String) -> Self {
         let keep = (manager(cluster) == "Helm").then(|| (HELM_POLICY.to_owned(), "keep".to_owned()));
-        let own = in_wave(wave(cluster, component)).into_iter().chain(keep);
-        Self { namespace: None, ..Self::with(cluster, component, name, own) }
+        let defaults = wave_annotation(wave(cluster, component)).into_iter().chain(keep);
+        Self { namespace: None, ..Self::with_annotations(cluster, component, name, defaults) }
     }
 
     /// Returns the metadata of a namespaced object. The user's annotations override `defaults`.
-    fn with(cluster: &Cluster, component: Component, name: String, own: impl IntoIterator<Item = Pair>) -> Self {
+    fn with_annotations(
+        cluster: &Cluster,
+        component: Component,
+        name: String,
+        defaults: impl IntoIterator<Item = Pair>,
+    ) -> Self {
         let (mut labels, mut annotations) = (cluster.labels.clone(), Pairs::new());
-        annotations.extend(own);
+        annotations.extend(defaults);
         annotations.extend(cluster.annotations.clone());
-        if let Some(Process { workload, .. }) = cluster.processes().find(|one| Some(one.role) == component.role()) {
+        if let Some(Process { workload, .. }) =
+            cluster.processes().find(|process| Some(process.role) == component.role())
+        {
             labels.extend(workload.labels.clone());
             annotations.extend(workload.annotations.clone());
         }
-        labels.extend(own_labels(cluster, component));
+        labels.extend(standard_labels(cluster, component));
         Self { component, name, namespace: Some(cluster.release.namespace.clone()), labels, annotations }
     }
 }
@@ -97,7 +110,7 @@ fn last_wave(cluster: &Cluster) -> u32 {
 }
 
 /// Without an annotation, an object is in wave 0.
-fn in_wave(wave: u32) -> Option<(String, String)> {
+fn wave_annotation(wave: u32) -> Option<(String, String)> {
     (wave > 0).then(|| ("argocd.argoproj.io/sync-wave".to_owned(), wave.to_string()))
 }
 
@@ -131,7 +144,7 @@ fn manager(cluster: &Cluster) -> &str {
     cluster.labels.get(MANAGED_BY).map_or("rmq", String::as_str)
 }
 
-fn own_labels(cluster: &Cluster, component: Component) -> Pairs {
+fn standard_labels(cluster: &Cluster, component: Component) -> Pairs {
     let mut labels = selector(cluster, component);
     if component == Component::Shared {
         labels.remove("app.kubernetes.io/component");

@@ -3,8 +3,8 @@
 use minijinja::context;
 
 use super::metadata::{Metadata, Pairs, pairs, selector};
-use super::pod::{ContainerFacts, Env, PodFacts};
-use super::probe::{Questions, SPRING_BOOT};
+use super::pod::{ContainerSettings, Env, PodSettings};
+use super::probe::{ProbeHandlers, SPRING_BOOT};
 use super::{Object, Sink, object, workload};
 use crate::cluster::{Cluster, Exporter, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -12,7 +12,7 @@ use crate::render::Component;
 
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     match &cluster.metrics {
         Metrics::None => Ok(()),
         Metrics::Brokers(port) => sink.put(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker)))),
@@ -29,13 +29,13 @@ fn service(cluster: &Cluster, port: u16, selector: &Pairs) -> Object {
 }
 
 fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
-    let facts = PodFacts::of(&exporter.process);
+    let settings = PodSettings::new(&exporter.process);
     let name = naming::exporter(&cluster.release.name);
-    workload("exporter-deployment.yaml.j2", cluster, name, facts, container(cluster, exporter), context! {})
+    workload("exporter-deployment.yaml.j2", cluster, name, settings, container(cluster, exporter), context! {})
 }
 
 /// The exporter is a Spring Boot application, so environment variables work with any image entrypoint.
-fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerFacts {
+fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerSettings {
     let port = u32::from(exporter.port);
     let env = Env::default()
         .set("JAVA_TOOL_OPTIONS", &format!("-Duser.home=/tmp -Duser.timezone={}", cluster.timezone))
@@ -43,5 +43,10 @@ fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerFacts {
         .set("ROCKETMQ_CONFIG_NAMESRVADDR", &cluster.name_servers.address_list)
         .set("ROCKETMQ_CONFIG_ROCKETMQVERSION", &cluster.version.to_string().replace('.', "_"));
     let ports = vec![("metrics".to_owned(), port)];
-    ContainerFacts { env, ports, probes: Some((Questions::port(port), &SPRING_BOOT)), ..ContainerFacts::default() }
+    ContainerSettings {
+        env,
+        ports,
+        probes: Some((ProbeHandlers::port(port), &SPRING_BOOT)),
+        ..ContainerSettings::default()
+    }
 }

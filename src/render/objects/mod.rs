@@ -15,7 +15,6 @@ mod metrics;
 mod monitoring;
 mod namesrv;
 mod network;
-mod own_name;
 mod pod;
 mod policies;
 mod probe;
@@ -25,6 +24,7 @@ mod store;
 mod tls;
 mod toolbox;
 mod topics;
+mod wait_for_dns;
 
 use minijinja::{Value, context};
 
@@ -37,7 +37,7 @@ use crate::yaml;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
 use metadata::{Metadata, pairs, pod_labels};
 pub use pod::UID;
-use pod::{ContainerFacts, PodFacts};
+use pod::{ContainerSettings, PodSettings};
 pub use smoke_test::deadline;
 pub(in crate::render) use smoke_test::smoke_test;
 pub(in crate::render) use store::CLAIM;
@@ -50,22 +50,22 @@ pub(in crate::render) struct Object {
 }
 
 /// Renders every object of the cluster except the smoke test.
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render_all(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let account = Metadata::new(cluster, Component::Shared, cluster.release.name.clone());
     sink.put(object("service-account.yaml.j2", account, context! {}))?;
-    tls::each(cluster, sink)?;
-    namesrv::each(cluster, sink)?;
-    controllers::each(cluster, sink)?;
+    tls::render(cluster, sink)?;
+    namesrv::render(cluster, sink)?;
+    controllers::render(cluster, sink)?;
     // `kubectl apply` keeps this order, so the agent exists before any Pod that mounts it.
-    agent::each(cluster, sink)?;
-    brokers::each(cluster, sink)?;
-    proxies::each(cluster, sink)?;
-    console::each(cluster, sink)?;
-    metrics::each(cluster, sink)?;
-    monitoring::each(cluster, sink)?;
-    toolbox::each(cluster, sink)?;
-    topics::each(cluster, sink)?;
-    policies::each(cluster, sink)
+    agent::render(cluster, sink)?;
+    brokers::render(cluster, sink)?;
+    proxies::render(cluster, sink)?;
+    console::render(cluster, sink)?;
+    metrics::render(cluster, sink)?;
+    monitoring::render(cluster, sink)?;
+    toolbox::render(cluster, sink)?;
+    topics::render(cluster, sink)?;
+    policies::render(cluster, sink)
 }
 
 /// Returns a workload. Its template receives the Pod and the main container in addition to `extra`.
@@ -73,23 +73,23 @@ fn workload(
     template: &'static str,
     cluster: &Cluster,
     name: String,
-    pod: PodFacts,
-    main: ContainerFacts,
-    own: Value,
+    pod: PodSettings,
+    main: ContainerSettings,
+    extra: Value,
 ) -> Object {
-    let meta = Metadata::of_workload(cluster, pod.component, name);
+    let meta = Metadata::for_workload(cluster, pod.component, name);
     let context = context! {
         selector => pairs(pod_labels(cluster, pod.component)),
         container => pod::container(cluster, pod.process, main),
         pod => pod::pod(cluster, pod),
         logs_limit => logback::volume_size(cluster),
-        ..own
+        ..extra
     };
     object(template, meta, context)
 }
 
 /// Returns an object. Its template receives the metadata in addition to `extra`.
-fn object(template: &'static str, meta: Metadata, own: Value) -> Object {
+fn object(template: &'static str, meta: Metadata, extra: Value) -> Object {
     let Metadata { component, name, namespace, labels, annotations } = meta;
     let meta = context! {
         name => &name,
@@ -99,5 +99,5 @@ fn object(template: &'static str, meta: Metadata, own: Value) -> Object {
     };
     let [api_version, kind] = type_of(template);
     let head = Rendered { template, component, api_version, kind, name, namespace, text: String::new() };
-    Object { head, context: context! { meta, ..own } }
+    Object { head, context: context! { meta, ..extra } }
 }

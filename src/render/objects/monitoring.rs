@@ -3,7 +3,7 @@
 use minijinja::{Value, context};
 
 use super::metadata::{Metadata, Pairs, pairs, selector};
-use super::network::{File, config};
+use super::network::{File, config_map};
 use super::{Object, Sink, object};
 use crate::cluster::{Cluster, Release, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -19,7 +19,7 @@ const DASHBOARD_LABEL: (&str, &str) = ("grafana_dashboard", "1");
 /// The page that explains each alert and how to resolve it.
 const RUNBOOK: &str = "docs/metrics.md";
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let monitoring = &cluster.monitoring;
     if monitoring.pod_monitor.enabled {
         sink.put(pod_monitor(cluster))?;
@@ -38,31 +38,31 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
 }
 
 fn meta(cluster: &Cluster, labels: &Pairs) -> Metadata {
-    Metadata::new(cluster, COMPONENT, naming::monitoring(&cluster.release.name)).labelled(labels)
+    Metadata::new(cluster, COMPONENT, naming::monitoring(&cluster.release.name)).with_labels(labels)
 }
 
 fn pod_monitor(cluster: &Cluster) -> Object {
     let pod_monitor = &cluster.monitoring.pod_monitor;
     let mut selector = selector(cluster, COMPONENT);
     selector.remove("app.kubernetes.io/component");
-    let own = context! { selector => pairs(selector), interval => &pod_monitor.interval };
-    object("pod-monitor.yaml.j2", meta(cluster, &pod_monitor.labels), own)
+    let extra = context! { selector => pairs(selector), interval => &pod_monitor.interval };
+    object("pod-monitor.yaml.j2", meta(cluster, &pod_monitor.labels), extra)
 }
 
 fn rules(cluster: &Cluster) -> Object {
     let Release { name, namespace } = &cluster.release;
     let alerts: Vec<Value> = alerts::all(cluster).into_iter().map(|alert| rule(&cluster.release, alert)).collect();
-    let own = context! { group => format!("{namespace}/{name}"), alerts };
-    object("prometheus-rule.yaml.j2", meta(cluster, &cluster.monitoring.alerts.labels), own)
+    let extra = context! { group => format!("{namespace}/{name}"), alerts };
+    object("prometheus-rule.yaml.j2", meta(cluster, &cluster.monitoring.alerts.labels), extra)
 }
 
 /// Returns the context of one alerting rule. Its labels distinguish the clusters and groups that share an alert name.
 fn rule(release: &Release, alert: Alert) -> Value {
-    let Alert { name, severity, query, lasts, summary, summary_zh, group, command } = alert;
-    let own = [("severity", severity), ("namespace", &release.namespace), ("rocketmq", &release.name)];
-    let labels = pairs(own.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
+    let Alert { name, severity, query, duration, summary, summary_zh, group, command } = alert;
+    let common = [("severity", severity), ("namespace", &release.namespace), ("rocketmq", &release.name)];
+    let labels = pairs(common.into_iter().chain(group.as_deref().map(|group| ("broker_group", group))));
     let runbook = format!("{RUNBOOK}, {name}");
-    context! { name, labels, query, lasts, summary, summary_zh, command, runbook }
+    context! { name, labels, query, lasts => duration, summary, summary_zh, command, runbook }
 }
 
 fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
@@ -70,6 +70,6 @@ fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
     let mut labels = Pairs::from([(name.to_owned(), value.to_owned())]);
     labels.extend(cluster.monitoring.dashboard.labels.clone());
     let name = naming::dashboard(&cluster.release.name);
-    let file = File { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::text(cluster) };
-    config(Metadata::new(cluster, COMPONENT, name).labelled(&labels), vec![file])
+    let file = File { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };
+    config_map(Metadata::new(cluster, COMPONENT, name).with_labels(&labels), vec![file])
 }

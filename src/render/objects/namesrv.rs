@@ -2,17 +2,17 @@
 
 use minijinja::context;
 
-use super::java::{self, CONFIG_DIR, OWN_FILE};
+use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
 use super::metadata::{Metadata, Pairs, pairs, selector};
-use super::network::{File, OpenPort, Port};
-use super::pod::{ContainerFacts, Env, PodFacts};
-use super::probe::{Questions, Timing, Timings};
+use super::network::{File, Port, ServicePort};
+use super::pod::{ContainerSettings, Env, PodSettings};
+use super::probe::{ProbeHandlers, Timing, Timings};
 use super::{Object, Sink, controllers, disruption_budget, network, store, workload};
 use crate::cluster::{Cluster, Controllers, Process, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::own_metrics::OwnMetrics;
+use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::rocketmq::properties;
 use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 
@@ -25,59 +25,70 @@ const TIMINGS: Timings = Timings {
     readiness: Timing { period: 10, timeout: 5, failures: 3 },
 };
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let name = naming::name_servers(&cluster.release.name);
     let files = files(cluster, sink)?;
     let checksum = network::checksum(&files);
-    sink.put(network::config(Metadata::new(cluster, COMPONENT, naming::config(&name, kind(cluster))), files)?)?;
+    sink.put(network::config_map(
+        Metadata::new(cluster, COMPONENT, naming::config(&name, config_suffix(cluster))),
+        files,
+    )?)?;
     sink.put(network::headless(cluster, COMPONENT, naming::headless(&name), ports(cluster)))?;
     if let Some(first) = &cluster.name_servers.first_node_port {
         for ordinal in 0..*cluster.name_servers.replicas {
-            let on_nodes = Some(u32::from(**first) + ordinal);
-            let ports = vec![OpenPort { name: "namesrv", port: u32::from(*cluster.name_servers.port), on_nodes }];
-            sink.put(network::of_pod(cluster, COMPONENT, &naming::pod(&name, ordinal), ServiceType::NodePort, ports))?;
+            let node_port = Some(u32::from(**first) + ordinal);
+            let ports = vec![ServicePort { name: "namesrv", port: u32::from(*cluster.name_servers.port), node_port }];
+            sink.put(network::pod_service(
+                cluster,
+                COMPONENT,
+                &naming::pod(&name, ordinal),
+                ServiceType::NodePort,
+                ports,
+            ))?;
         }
     }
     if *cluster.external.exposure == Exposure::LoadBalancer {
-        let own = context! { selector => pairs(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
+        let extra = context! { selector => pairs(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
         let meta = Metadata::for_clients(cluster, COMPONENT, name.clone());
-        sink.put(network::open(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, own))?;
+        sink.put(network::service(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, extra))?;
     }
-    for volume in embedded(cluster).iter().flat_map(|controllers| controllers::volumes(cluster, COMPONENT, controllers))
+    for volume in embedded_controllers(cluster)
+        .iter()
+        .flat_map(|controllers| controllers::volumes(cluster, COMPONENT, controllers))
     {
         sink.put(volume)?;
     }
     sink.put(stateful_set(cluster, name.clone(), checksum))?;
-    sink.put(disruption_budget::of(cluster, COMPONENT, name))
+    sink.put(disruption_budget::build(cluster, COMPONENT, name))
 }
 
 fn ports(cluster: &Cluster) -> Vec<Port> {
-    let own = ("namesrv".to_owned(), u32::from(*cluster.name_servers.port));
-    [own].into_iter().chain(embedded(cluster).map(|_| controllers::port())).collect()
+    let main = ("namesrv".to_owned(), u32::from(*cluster.name_servers.port));
+    [main].into_iter().chain(embedded_controllers(cluster).map(|_| controllers::port())).collect()
 }
 
 /// Returns the controllers if they are embedded in the name servers.
-fn embedded(cluster: &Cluster) -> Option<&Controllers> {
+fn embedded_controllers(cluster: &Cluster) -> Option<&Controllers> {
     cluster.controllers.as_ref().filter(|controllers| controllers.process.is_none())
 }
 
 /// Returns the ConfigMap's suffix. A controller cannot be added to a running name server, which has no PVC.
-fn kind(cluster: &Cluster) -> &'static str {
+fn config_suffix(cluster: &Cluster) -> &'static str {
     if cluster.has_embedded_controllers() { Role::Controller.label() } else { "" }
 }
 
 /// Delays route responses after startup. A new name server knows only some brokers, and routes without a master make
 /// sends fail. Meanwhile, clients keep their cached routes. Brokers register every ten seconds.
-const COMPLETE: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
+const WAIT_FOR_BROKERS: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
 
 /// Returns the config files. Name servers share one file, unless they embed controllers.
 fn files(cluster: &Cluster, sink: &mut Sink) -> Result<Vec<File>, Diagnostics> {
     let listen_port = cluster.name_servers.port.to_string();
     let mut settings = vec![("listenPort", listen_port.as_str())];
     if *cluster.mode == Mode::Controller && cluster.version.ends_wait_for_name_servers() {
-        settings.extend(COMPLETE);
+        settings.extend(WAIT_FOR_BROKERS);
     }
-    let mut files = match embedded(cluster) {
+    let mut files = match embedded_controllers(cluster) {
         None => vec![File { name: CONFIG_FILE.to_owned(), text: properties::write(settings) }],
         Some(controllers) => {
             settings.push(("enableControllerInNamesrv", "true"));
@@ -90,38 +101,39 @@ fn files(cluster: &Cluster, sink: &mut Sink) -> Result<Vec<File>, Diagnostics> {
 
 fn stateful_set(cluster: &Cluster, name: String, checksum: Pairs) -> Object {
     let process = &cluster.name_servers.process;
-    let facts = PodFacts {
-        anti_affinity: match embedded(cluster) {
+    let settings = PodSettings {
+        anti_affinity: match embedded_controllers(cluster) {
             None => AntiAffinity::Preferred,
             Some(_) => *cluster.brokers.anti_affinity,
         },
         annotations: checksum,
-        ..PodFacts::of(process)
+        ..PodSettings::new(process)
     };
-    let own = context! {
+    let extra = context! {
         headless => naming::headless(&name),
-        config => naming::config(&name, kind(cluster)),
+        config => naming::config(&name, config_suffix(cluster)),
         replicas => *cluster.name_servers.replicas,
         logback_mount => logback::mount(cluster, Role::NameServer),
-        store => embedded(cluster).map_or_else(store::none, |controllers| controllers::store(cluster, controllers)),
+        store => embedded_controllers(cluster)
+            .map_or_else(store::none, |controllers| controllers::store(cluster, controllers)),
     };
-    workload("namesrv-statefulset.yaml.j2", cluster, name, facts, container(cluster, process), own)
+    workload("namesrv-statefulset.yaml.j2", cluster, name, settings, container(cluster, process), extra)
 }
 
-fn container(cluster: &Cluster, process: &Process) -> ContainerFacts {
+fn container(cluster: &Cluster, process: &Process) -> ContainerSettings {
     let args = java::arguments(cluster, process, None, "org.apache.rocketmq.namesrv.NamesrvStartup");
-    let (file, env) = match embedded(cluster) {
+    let (file, env) = match embedded_controllers(cluster) {
         None => (CONFIG_FILE, Env::default()),
-        Some(_) => (OWN_FILE, Env::of_pod()),
+        Some(_) => (POD_CONFIG_FILE, Env::pod_identity()),
     };
     let config = format!("{CONFIG_DIR}/{file}");
     let port = u32::from(*cluster.name_servers.port);
-    let metrics = embedded(cluster).and_then(|_| OwnMetrics::of_controllers(cluster).port());
-    ContainerFacts {
+    let metrics = embedded_controllers(cluster).and_then(|_| BuiltinMetrics::for_controllers(cluster).port());
+    ContainerSettings {
         ports: ports(cluster).into_iter().chain(metrics).collect(),
-        probes: Some(match embedded(cluster) {
-            None => (Questions::port(port), &TIMINGS),
-            Some(_) => (controllers::questions(port), &controllers::TIMINGS),
+        probes: Some(match embedded_controllers(cluster) {
+            None => (ProbeHandlers::port(port), &TIMINGS),
+            Some(_) => (controllers::probe_handlers(port), &controllers::TIMINGS),
         }),
         ..java::server(cluster, args, config, env)
     }

@@ -10,7 +10,7 @@ use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::k8s::digest;
 use crate::render::Component;
-use crate::render::subtree::{mapping, port_or_nothing, sequence, subtree, text_or_nothing};
+use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_null};
 use crate::values::{ServiceType, TrafficPolicy};
 use crate::yaml;
 
@@ -27,89 +27,90 @@ pub(super) struct File {
 /// Returns the headless Service that gives the Pods of a StatefulSet their DNS names.
 pub(super) fn headless(cluster: &Cluster, component: Component, name: String, ports: Vec<Port>) -> Object {
     let ports: Vec<Value> = ports.into_iter().map(|(name, port)| context! { name, port }).collect();
-    let own = context! { selector => pairs(selector(cluster, component)), ports };
-    object("headless-service.yaml.j2", Metadata::new(cluster, component, name), own)
+    let extra = context! { selector => pairs(selector(cluster, component)), ports };
+    object("headless-service.yaml.j2", Metadata::new(cluster, component, name), extra)
 }
 
 /// A port of a Service, and its node port if it has one.
 #[derive(Clone, Debug)]
-pub(super) struct OpenPort {
+pub(super) struct ServicePort {
     pub(super) name: &'static str,
     pub(super) port: u32,
-    pub(super) on_nodes: Option<u32>,
+    pub(super) node_port: Option<u32>,
 }
 
 /// Returns a Service that exposes one Pod to external clients. It has the same name as the Pod.
-pub(super) fn of_pod(
+pub(super) fn pod_service(
     cluster: &Cluster,
     component: Component,
     pod: &str,
     kind: ServiceType,
-    ports: Vec<OpenPort>,
+    ports: Vec<ServicePort>,
 ) -> Object {
     let mut selector = selector(cluster, component);
     selector.insert("statefulset.kubernetes.io/pod-name".to_owned(), pod.to_owned());
-    let port = |OpenPort { name, port, on_nodes }: OpenPort| {
-        context! { name, port, on_nodes => subtree(port_or_nothing(on_nodes)) }
+    let port = |ServicePort { name, port, node_port }: ServicePort| {
+        context! { name, port, on_nodes => subtree(port_or_null(node_port)) }
     };
     let ports: Vec<Value> = ports.into_iter().map(port).collect();
-    let own = context! { selector => pairs(selector), ports };
-    open(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, own)
+    let extra = context! { selector => pairs(selector), ports };
+    service(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), kind, extra)
 }
 
 /// The annotations from which ExternalDNS reads a load balancer's host name. From 0.22 it reads only the first; earlier
 /// versions read only the second.
-const DNS_NAMES: [&str; 2] = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
+const HOSTNAME_ANNOTATIONS: [&str; 2] =
+    ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
 
 /// Returns a Service of the given type, with the load balancer settings if they apply.
-pub(super) fn open(
+pub(super) fn service(
     cluster: &Cluster,
     template: &'static str,
     mut meta: Metadata,
     kind: ServiceType,
-    own: Value,
+    extra: Value,
 ) -> Object {
     let balancer = match kind {
         ServiceType::ClusterIp | ServiceType::NodePort => yaml::Value::Null,
         ServiceType::LoadBalancer => load_balancer(&cluster.external, &mut meta),
     };
     let service = context! { type => kind.word(), balancer => subtree(balancer) };
-    object(template, meta, context! { service, ..own })
+    object(template, meta, context! { service, ..extra })
 }
 
 fn load_balancer(external: &External, meta: &mut Metadata) -> yaml::Value {
-    let wanted = &external.load_balancer;
+    let settings = &external.load_balancer;
     let domain = Some(&external.domain.value).filter(|domain| !domain.is_empty());
     // If the user sets one of the two annotations, its value is used for both.
-    let chosen = DNS_NAMES.iter().find_map(|name| wanted.annotations.get(*name)).cloned();
-    if let Some(host) = chosen.or_else(|| domain.map(|domain| naming::outside(&meta.name, domain))) {
-        meta.annotations.extend(DNS_NAMES.map(|name| (name.to_owned(), host.clone())));
+    let explicit = HOSTNAME_ANNOTATIONS.iter().find_map(|name| settings.annotations.get(*name)).cloned();
+    if let Some(host) = explicit.or_else(|| domain.map(|domain| naming::outside(&meta.name, domain))) {
+        meta.annotations.extend(HOSTNAME_ANNOTATIONS.map(|name| (name.to_owned(), host.clone())));
     }
-    meta.annotations.extend(wanted.annotations.clone());
-    let address = wanted.addresses.get(&meta.name).filter(|address| address.parse::<Ipv4Addr>().is_ok());
-    let policy = Some(wanted.traffic_policy).filter(|policy| *policy != TrafficPolicy::Cluster);
-    let ranges = sequence(wanted.source_ranges.iter().map(|range| range.as_str().into()));
+    meta.annotations.extend(settings.annotations.clone());
+    let address = settings.addresses.get(&meta.name).filter(|address| address.parse::<Ipv4Addr>().is_ok());
+    let policy = Some(settings.traffic_policy).filter(|policy| *policy != TrafficPolicy::Cluster);
+    let ranges = sequence(settings.source_ranges.iter().map(|range| range.as_str().into()));
     mapping([
-        ("loadBalancerClass", text_or_nothing(&wanted.class)),
-        ("loadBalancerIP", text_or_nothing(address.map_or("", String::as_str))),
-        ("loadBalancerSourceRanges", if wanted.source_ranges.is_empty() { yaml::Value::Null } else { ranges }),
-        ("externalTrafficPolicy", text_or_nothing(policy.map_or("", TrafficPolicy::word))),
+        ("loadBalancerClass", text_or_null(&settings.class)),
+        ("loadBalancerIP", text_or_null(address.map_or("", String::as_str))),
+        ("loadBalancerSourceRanges", if settings.source_ranges.is_empty() { yaml::Value::Null } else { ranges }),
+        ("externalTrafficPolicy", text_or_null(policy.map_or("", TrafficPolicy::word))),
     ])
 }
 
 /// The maximum data size of a ConfigMap (`MaxSecretSize` in `k8s.io/kubernetes/pkg/apis/core`).
-const CONFIG_LIMIT: usize = 1 << 20;
+const MAX_CONFIG_MAP_BYTES: usize = 1 << 20;
 
 /// Returns a ConfigMap with these files.
 ///
 /// # Diagnostics
 /// RMQ023 if the files exceed the size limit of a ConfigMap.
-pub(super) fn config(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnostics> {
+pub(super) fn config_map(meta: Metadata, files: Vec<File>) -> Result<Object, Diagnostics> {
     let size: usize = files.iter().map(|file| file.name.len() + file.text.len()).sum();
-    if size > CONFIG_LIMIT {
+    if size > MAX_CONFIG_MAP_BYTES {
         let message = say!("the ConfigMap `{}` would hold {} bytes", meta.name, size);
         return Err(Diagnostic::error(code::CONFIG_TOO_LARGE, message)
-            .note(say!("Kubernetes takes at most {}, and every member has a file of its own", CONFIG_LIMIT))
+            .note(say!("Kubernetes takes at most {}, and every member has a file of its own", MAX_CONFIG_MAP_BYTES))
             .help("set fewer or shorter keys of broker.conf")
             .into());
     }

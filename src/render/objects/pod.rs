@@ -6,8 +6,8 @@ use minijinja::{Value, context};
 
 use super::metadata::{Pairs, pairs, pairs_node, pod_labels, selector};
 use super::network::Port;
-use super::probe::{Question, Questions, Timing, Timings, probe, run};
-use super::{agent, credentials, joined, own_name, tls};
+use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings, exec_action, probe};
+use super::{agent, credentials, joined, tls, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
 use crate::render::Component;
@@ -19,7 +19,7 @@ use crate::yaml::{self, Node};
 pub const UID: i64 = 3000;
 
 /// The Pod settings that differ between components.
-pub(super) struct PodFacts<'a> {
+pub(super) struct PodSettings<'a> {
     pub(super) component: Component,
     pub(super) process: &'a Process,
     pub(super) grace_period: u32,
@@ -28,42 +28,43 @@ pub(super) struct PodFacts<'a> {
     pub(super) uid: i64,
 }
 
-impl<'a> PodFacts<'a> {
+impl<'a> PodSettings<'a> {
     /// Returns the default Pod settings for a component.
-    pub(super) fn of(process: &'a Process) -> Self {
+    pub(super) fn new(process: &'a Process) -> Self {
         let (component, annotations) = (Component::Part(process.role), Pairs::new());
         Self { component, process, grace_period: 30, anti_affinity: AntiAffinity::None, annotations, uid: UID }
     }
 }
 
 /// Returns the context of `_pod.yaml.j2`.
-pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
-    let workload = &facts.process.workload;
+pub(super) fn pod(cluster: &Cluster, settings: PodSettings<'_>) -> Value {
+    let workload = &settings.process.workload;
     let mut labels = workload.labels.clone();
-    labels.extend(pod_labels(cluster, facts.component));
+    labels.extend(pod_labels(cluster, settings.component));
     let mut annotations = workload.pod_annotations.clone();
-    annotations.extend(facts.annotations);
-    let is_broker = matches!(facts.component, Component::Broker(_));
-    let credentials = credentials::of(cluster, facts.process.role);
-    let first = credentials.first.into_iter().chain(own_name::wait(cluster, facts.component));
-    let first = first.chain(joined::ask(cluster, facts.component));
-    let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, facts.process.role));
-    let volumes = volumes.chain(joined::volume(cluster, facts.process.role)).chain(values(&workload.extra_volumes));
+    annotations.extend(settings.annotations);
+    let is_broker = matches!(settings.component, Component::Broker(_));
+    let credentials = credentials::for_role(cluster, settings.process.role);
+    let init_containers =
+        credentials.init_container.into_iter().chain(wait_for_dns::init_container(cluster, settings.component));
+    let init_containers = init_containers.chain(joined::init_container(cluster, settings.component));
+    let volumes = credentials.volumes.into_iter().chain(tls::volume(cluster, settings.process.role));
+    let volumes = volumes.chain(joined::volume(cluster, settings.process.role)).chain(values(&workload.extra_volumes));
     // The agent comes last, here and among the mounts: JSON patches address the other items by index.
-    let volumes = volumes.chain(agent::volume(cluster, facts.process.role));
+    let volumes = volumes.chain(agent::volume(cluster, settings.process.role));
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
-    let affinity = anti_affinity(facts.anti_affinity, selector(cluster, facts.component));
+    let affinity = anti_affinity(settings.anti_affinity, selector(cluster, settings.component));
     context! {
         labels => pairs(labels),
         annotations => pairs(annotations),
         service_account => if account.is_empty() { &cluster.release.name } else { account },
         image_pull_secrets => subtree(sequence(pull_secrets)),
         priority_class_name => subtree(workload.priority_class_name.as_str()),
-        grace_period => facts.grace_period,
-        ids => subtree(ids(cluster, facts.uid)),
-        host_aliases => host_aliases(cluster, facts.component),
+        grace_period => settings.grace_period,
+        ids => subtree(security_ids(cluster, settings.uid)),
+        host_aliases => host_aliases(cluster, settings.component),
         node_selector => pairs(&workload.node_selector),
         affinity => subtree(merge(affinity, &workload.affinity.value, Lists::Join)),
         tolerations => nodes(&workload.tolerations),
@@ -71,7 +72,7 @@ pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
         // By default, a Pod on the host network uses the node's resolver, which cannot resolve cluster DNS names.
         dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
-        init_containers => subtree(sequence(first.chain(values(&workload.init_containers)))),
+        init_containers => subtree(sequence(init_containers.chain(values(&workload.init_containers)))),
         sidecars => nodes(&workload.sidecars),
         extra_volumes => subtree(sequence(volumes)),
     }
@@ -81,7 +82,7 @@ pub(super) fn pod(cluster: &Cluster, facts: PodFacts<'_>) -> Value {
 ///
 /// If the platform assigns the IDs, the Pod also needs the image's group: the official image installs RocketMQ in a
 /// home directory that other users cannot access.
-fn ids(cluster: &Cluster, uid: i64) -> yaml::Value {
+fn security_ids(cluster: &Cluster, uid: i64) -> yaml::Value {
     if cluster.has_fixed_ids {
         return mapping(["runAsUser", "runAsGroup", "fsGroup"].map(|name| (name, yaml::Value::Int(uid))));
     }
@@ -97,13 +98,13 @@ fn host_aliases(cluster: &Cluster, component: Component) -> Value {
     if *cluster.external.advertise != Advertised::Name || cluster.external.domain.is_empty() {
         return subtree(sequence([]));
     }
-    let talks_to = |group: &&BrokerGroup| match component {
+    let connects_to = |group: &&BrokerGroup| match component {
         Component::Part(Role::NameServer) => cluster.has_embedded_controllers(),
-        Component::Broker(own) => group.index == own,
+        Component::Broker(index) => group.index == index,
         _ => true,
     };
     let mut aliases: BTreeMap<&str, Vec<yaml::Value>> = BTreeMap::new();
-    for member in cluster.groups.iter().filter(talks_to).flat_map(|group| &group.members) {
+    for member in cluster.groups.iter().filter(connects_to).flat_map(|group| &group.members) {
         let Some(node) = member.node.and_then(|index| cluster.nodes.get(index)) else { continue };
         aliases.entry(node.address.as_str()).or_default().push(member.advertised.as_str().into());
     }
@@ -132,45 +133,48 @@ fn anti_affinity(kind: AntiAffinity, selector: Pairs) -> yaml::Value {
 
 /// The container settings that differ between components. Empty fields use the image's defaults.
 #[derive(Default)]
-pub(super) struct ContainerFacts {
+pub(super) struct ContainerSettings {
     pub(super) working_dir: String,
     pub(super) command: Vec<String>,
     pub(super) args: Vec<String>,
     pub(super) env: Env,
     pub(super) ports: Vec<Port>,
     /// The handlers and timings of the probes.
-    pub(super) probes: Option<(Questions, &'static Timings)>,
+    pub(super) probes: Option<(ProbeHandlers, &'static Timings)>,
     /// The command of the preStop hook.
-    pub(super) before_stop: Vec<String>,
+    pub(super) pre_stop: Vec<String>,
 }
 
 /// Returns the context of `_container.yaml.j2`.
-pub(super) fn container(cluster: &Cluster, process: &Process, facts: ContainerFacts) -> Value {
+pub(super) fn container(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
     let workload = &process.workload;
-    let changes = workload.probes.as_ref();
-    let probe = |timing: fn(&Timings) -> Timing, question: fn(&Questions) -> &Question, changes: Option<&Node>| {
-        let probe =
-            facts.probes.as_ref().map(|(questions, timings)| probe(question(questions), timing(timings), changes));
-        subtree(probe.unwrap_or(yaml::Value::Null))
-    };
+    let overrides = workload.probes.as_ref();
+    let probe =
+        |timing: fn(&Timings) -> Timing, handler: fn(&ProbeHandlers) -> &ProbeHandler, overrides: Option<&Node>| {
+            let probe = settings
+                .probes
+                .as_ref()
+                .map(|(probe_handlers, timings)| probe(handler(probe_handlers), timing(timings), overrides));
+            subtree(probe.unwrap_or(yaml::Value::Null))
+        };
     let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(values(&workload.extra_volume_mounts));
-    let before_stop = match facts.before_stop.as_slice() {
+    let pre_stop = match settings.pre_stop.as_slice() {
         [] => yaml::Value::Null,
-        command => mapping([("preStop", mapping([("exec", run(command))]))]),
+        command => mapping([("preStop", mapping([("exec", exec_action(command))]))]),
     };
     context! {
         image => &process.image,
         pull_policy => &cluster.image.pull_policy,
-        working_dir => subtree(facts.working_dir.as_str()),
-        command => words(&facts.command),
-        args => words(&facts.args),
-        env => facts.env.with(cluster, &workload.extra_env),
-        ports => ports(facts.ports),
-        startup_probe => probe(|timings| timings.startup, |asked| &asked.started, changes.map(|changes| &changes.startup)),
-        liveness_probe => probe(|timings| timings.liveness, |asked| &asked.alive, changes.map(|changes| &changes.liveness)),
-        readiness_probe => probe(|timings| timings.readiness, |asked| &asked.ready, changes.map(|changes| &changes.readiness)),
-        lifecycle => subtree(before_stop),
+        working_dir => subtree(settings.working_dir.as_str()),
+        command => arguments(&settings.command),
+        args => arguments(&settings.args),
+        env => settings.env.into_value(cluster, &workload.extra_env),
+        ports => ports(settings.ports),
+        startup_probe => probe(|all| all.startup, |all| &all.startup, overrides.map(|all| &all.startup)),
+        liveness_probe => probe(|all| all.liveness, |all| &all.liveness, overrides.map(|all| &all.liveness)),
+        readiness_probe => probe(|all| all.readiness, |all| &all.readiness, overrides.map(|all| &all.readiness)),
+        lifecycle => subtree(pre_stop),
         resources => resources(&process.memory.resources),
         extra_mounts => subtree(sequence(mounts.chain(agent::main_mount(cluster, process.role)))),
     }
@@ -182,7 +186,7 @@ pub(super) struct Env(Vec<yaml::Value>);
 
 impl Env {
     /// Returns `POD_NAME` and `POD_NAMESPACE`.
-    pub(super) fn of_pod() -> Self {
+    pub(super) fn pod_identity() -> Self {
         Self::default().field("POD_NAME", "metadata.name").field("POD_NAMESPACE", "metadata.namespace")
     }
 
@@ -211,13 +215,13 @@ impl Env {
         self
     }
 
-    fn with(self, cluster: &Cluster, extra: &[Node]) -> Value {
+    fn into_value(self, cluster: &Cluster, extra: &[Node]) -> Value {
         subtree(sequence([variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(values(extra))))
     }
 }
 
 fn variable(name: &str, value: &str) -> yaml::Value {
-    mapping([("name", name.into()), ("value", unexpanded(value).into())])
+    mapping([("name", name.into()), ("value", escape_dollars(value).into())])
 }
 
 fn ports(ports: Vec<Port>) -> Value {
@@ -227,18 +231,18 @@ fn ports(ports: Vec<Port>) -> Value {
     subtree(sequence(ports.into_iter().map(port)))
 }
 
-fn words(words: &[String]) -> Value {
-    subtree(sequence(words.iter().map(|word| unexpanded(word).into())))
+fn arguments(arguments: &[String]) -> Value {
+    subtree(sequence(arguments.iter().map(|arg| escape_dollars(arg).into())))
 }
 
 /// Escapes `$$`, which Kubernetes reduces to `$` in arguments and environment variables.
 ///
 /// The variable reference `$(NAME)` and its escaped form `$$(NAME)` are left unchanged.
-fn unexpanded(text: &str) -> String {
+fn escape_dollars(text: &str) -> String {
     let (mut out, mut rest) = (String::with_capacity(text.len()), text);
-    while let Some((before, behind)) = rest.find("$$").and_then(|start| rest.split_at_checked(start)) {
-        let next = behind.trim_start_matches('$');
-        let dollars = behind.strip_suffix(next).unwrap_or_default();
+    while let Some((before, after)) = rest.find("$$").and_then(|start| rest.split_at_checked(start)) {
+        let next = after.trim_start_matches('$');
+        let dollars = after.strip_suffix(next).unwrap_or_default();
         out.extend([before, dollars, if next.starts_with('(') { "" } else { dollars }]);
         rest = next;
     }
@@ -255,23 +259,29 @@ fn values(nodes: &[Node]) -> impl Iterator<Item = yaml::Value> {
 }
 
 /// Returns a read-only volume mount.
-pub(super) fn folder(volume: &str, path: &str) -> yaml::Value {
+pub(super) fn read_only_mount(volume: &str, path: &str) -> yaml::Value {
     mapping([("name", volume.into()), ("mountPath", path.into()), ("readOnly", true.into())])
 }
 
 /// Returns a writable volume mount.
-pub(super) fn writable(volume: &str, path: &str) -> yaml::Value {
+pub(super) fn writable_mount(volume: &str, path: &str) -> yaml::Value {
     mapping([("name", volume.into()), ("mountPath", path.into())])
 }
 
 /// Returns a read-only mount of one file of a volume.
-pub(super) fn file(volume: &str, path: String, name: &str) -> yaml::Value {
+pub(super) fn file_mount(volume: &str, path: String, name: &str) -> yaml::Value {
     mapping([("name", volume.into()), ("mountPath", path.into()), ("subPath", name.into()), ("readOnly", true.into())])
 }
 
 /// Returns a small init container that runs a Bash script, with `POD_NAME` set.
-pub(super) fn script(cluster: &Cluster, name: &str, text: &str, env: Env, mounts: Vec<yaml::Value>) -> yaml::Value {
-    let parts = Helper {
+pub(super) fn script_container(
+    cluster: &Cluster,
+    name: &str,
+    text: &str,
+    env: Env,
+    mounts: Vec<yaml::Value>,
+) -> yaml::Value {
+    let container = HelperContainer {
         name,
         command: vec!["bash".to_owned(), "-c".to_owned()],
         args: vec![text.to_owned()],
@@ -280,11 +290,11 @@ pub(super) fn script(cluster: &Cluster, name: &str, text: &str, env: Env, mounts
         memory: ["32Mi", "64Mi"],
         mounts,
     };
-    helper(cluster, parts)
+    helper_container(cluster, container)
 }
 
 /// A small container that runs a script or the agent in the RocketMQ image.
-pub(super) struct Helper<'a> {
+pub(super) struct HelperContainer<'a> {
     pub(super) name: &'a str,
     pub(super) command: Vec<String>,
     pub(super) args: Vec<String>,
@@ -295,24 +305,24 @@ pub(super) struct Helper<'a> {
     pub(super) mounts: Vec<yaml::Value>,
 }
 
-pub(super) fn helper(cluster: &Cluster, parts: Helper<'_>) -> yaml::Value {
-    let [wanted, most] = parts.memory;
-    let requests = mapping([("cpu", parts.cpu.into()), ("memory", wanted.into())]);
+pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>) -> yaml::Value {
+    let [request, limit] = container.memory;
+    let requests = mapping([("cpu", container.cpu.into()), ("memory", request.into())]);
     let security = mapping([
         ("allowPrivilegeEscalation", false.into()),
         ("readOnlyRootFilesystem", true.into()),
         ("capabilities", mapping([("drop", sequence(["ALL".into()]))])),
     ]);
     mapping([
-        ("name", parts.name.into()),
+        ("name", container.name.into()),
         ("image", cluster.image.reference.as_str().into()),
         ("imagePullPolicy", cluster.image.pull_policy.as_str().into()),
-        ("command", sequence(parts.command.into_iter().map(yaml::Value::from))),
-        ("args", sequence(parts.args.iter().map(|word| unexpanded(word).into()))),
-        ("env", sequence(parts.env.0)),
-        ("resources", mapping([("requests", requests), ("limits", mapping([("memory", most.into())]))])),
+        ("command", sequence(container.command.into_iter().map(yaml::Value::from))),
+        ("args", sequence(container.args.iter().map(|arg| escape_dollars(arg).into()))),
+        ("env", sequence(container.env.0)),
+        ("resources", mapping([("requests", requests), ("limits", mapping([("memory", limit.into())]))])),
         ("securityContext", security),
-        ("volumeMounts", sequence(parts.mounts)),
+        ("volumeMounts", sequence(container.mounts)),
     ])
 }
 
@@ -330,8 +340,8 @@ mod tests {
     use crate::analysis::discovery::Variables;
 
     #[test]
-    fn kubernetes_makes_of_a_text_what_is_written() {
-        for (text, want) in [
+    fn escaped_text_survives_variable_expansion() {
+        for (text, expected) in [
             ("-Dpassword=a$$b", "-Dpassword=a$$b"),
             ("a$$$b$$", "a$$$b$$"),
             ("a$b$", "a$b$"),
@@ -340,7 +350,7 @@ mod tests {
         ] {
             let mut variables = Variables::default();
             variables.preset("A", "1");
-            assert_eq!(variables.expanded(&unexpanded(text)), want, "{text}");
+            assert_eq!(variables.expanded(&escape_dollars(text)), expected, "{text}");
         }
     }
 }

@@ -26,15 +26,15 @@ pub(super) const SPRING_BOOT: Timings = Timings {
 };
 
 /// Returns an `exec` action.
-pub(super) fn run(command: &[String]) -> yaml::Value {
-    mapping([("command", sequence(command.iter().map(|word| word.as_str().into())))])
+pub(super) fn exec_action(command: &[String]) -> yaml::Value {
+    mapping([("command", sequence(command.iter().map(|arg| arg.as_str().into())))])
 }
 
 const HANDLERS: [&str; 4] = ["exec", "grpc", "httpGet", "tcpSocket"];
 
 /// The handler of a probe.
 #[derive(Clone)]
-pub(super) enum Question {
+pub(super) enum ProbeHandler {
     /// A `tcpSocket` check of this port.
     Port(u32),
     /// An `exec` check with this command.
@@ -42,37 +42,41 @@ pub(super) enum Question {
 }
 
 /// The handlers of a container's three probes.
-pub(super) struct Questions {
-    pub(super) started: Question,
-    pub(super) alive: Question,
-    pub(super) ready: Question,
+pub(super) struct ProbeHandlers {
+    pub(super) startup: ProbeHandler,
+    pub(super) liveness: ProbeHandler,
+    pub(super) readiness: ProbeHandler,
 }
 
-impl Questions {
+impl ProbeHandlers {
     /// Returns handlers that all check the same TCP port.
     pub(super) fn port(port: u32) -> Self {
-        Self { started: Question::Port(port), alive: Question::Port(port), ready: Question::Port(port) }
+        Self {
+            startup: ProbeHandler::Port(port),
+            liveness: ProbeHandler::Port(port),
+            readiness: ProbeHandler::Port(port),
+        }
     }
 }
 
 /// Returns a probe with the user's overrides merged in.
 ///
 /// A handler in the overrides replaces the default one, because the API server rejects a probe with two handlers.
-pub(super) fn probe(question: &Question, timing: Timing, changes: Option<&Node>) -> yaml::Value {
-    let given = |name: &&str| changes.and_then(|changes| changes.get(name));
-    let is_replaced = HANDLERS.iter().filter_map(given).any(|handler| handler.value != yaml::Value::Null);
-    let (name, handler) = match question {
-        Question::Port(port) => ("tcpSocket", mapping([("port", yaml::Value::Int(i64::from(*port)))])),
-        Question::Command(command) => ("exec", run(command)),
+pub(super) fn probe(handler: &ProbeHandler, timing: Timing, overrides: Option<&Node>) -> yaml::Value {
+    let overridden = |name: &&str| overrides.and_then(|overrides| overrides.get(name));
+    let is_replaced = HANDLERS.iter().filter_map(overridden).any(|handler| handler.value != yaml::Value::Null);
+    let (name, action) = match handler {
+        ProbeHandler::Port(port) => ("tcpSocket", mapping([("port", yaml::Value::Int(i64::from(*port)))])),
+        ProbeHandler::Command(command) => ("exec", exec_action(command)),
     };
-    let whole = mapping([
-        (name, if is_replaced { yaml::Value::Null } else { handler }),
+    let defaults = mapping([
+        (name, if is_replaced { yaml::Value::Null } else { action }),
         ("periodSeconds", yaml::Value::Int(timing.period)),
         ("timeoutSeconds", yaml::Value::Int(timing.timeout)),
         ("failureThreshold", yaml::Value::Int(timing.failures)),
     ]);
-    match changes {
-        Some(changes) => merge(whole, &changes.value, Lists::Replace),
-        None => whole,
+    match overrides {
+        Some(overrides) => merge(defaults, &overrides.value, Lists::Replace),
+        None => defaults,
     }
 }

@@ -7,15 +7,15 @@ use super::java;
 use super::logback;
 use super::metadata::{Metadata, Pairs, pairs, selector};
 use super::network::File;
-use super::pod::{ContainerFacts, Env, PodFacts};
-use super::probe::{Question, Questions, Timing, Timings};
+use super::pod::{ContainerSettings, Env, PodSettings};
+use super::probe::{ProbeHandler, ProbeHandlers, Timing, Timings};
 use super::{Object, Sink, agent, credentials, disruption_budget, network, tls, workload};
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::broker_config::{ASKED_BY_READERS, number};
-use crate::render::own_metrics::OwnMetrics;
-use crate::render::subtree::{port_or_nothing, subtree};
+use crate::render::broker_config::{OFFSET_QUERY_ALLOWLIST, config_number};
+use crate::render::builtin_metrics::BuiltinMetrics;
+use crate::render::subtree::{port_or_null, subtree};
 use crate::rocketmq::ports;
 use crate::values::AntiAffinity;
 
@@ -31,19 +31,19 @@ const TIMINGS: Timings = Timings {
 
 /// Includes the preStop delay, during which nodes stop routing new connections to the proxy.
 const GRACE_PERIOD: u32 = 60;
-const BEFORE_STOP: [&str; 2] = ["sleep", "5"];
+const PRE_STOP: [&str; 2] = ["sleep", "5"];
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let Some(proxies) = &cluster.proxies else { return Ok(()) };
     let name = naming::proxies(&cluster.release.name);
     let settings = File { name: CONFIG_FILE.to_owned(), text: settings(cluster, proxies) };
     let mut files = vec![settings, logback::file(cluster, Role::Proxy, sink)?];
     let checksum = network::checksum(&files);
     files.push(agent::forwarder(cluster, Role::Proxy, "proxy.sh"));
-    sink.put(network::config(Metadata::new(cluster, COMPONENT, naming::scriptless_config(&name, "")), files)?)?;
+    sink.put(network::config_map(Metadata::new(cluster, COMPONENT, naming::scriptless_config(&name, "")), files)?)?;
     sink.put(service(cluster, proxies))?;
     sink.put(deployment(cluster, proxies, checksum))?;
-    sink.put(disruption_budget::of(cluster, COMPONENT, name))
+    sink.put(disruption_budget::build(cluster, COMPONENT, name))
 }
 
 /// Returns the text of the config file.
@@ -65,12 +65,14 @@ fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
     });
     if let Some(settings) = settings.as_object_mut() {
         if cluster.acl.is_some() {
-            settings.extend(ACCOUNTS.iter().map(|(key, value)| ((*key).to_owned(), (*value).into())));
+            settings.extend(ACL_SETTINGS.iter().map(|(key, value)| ((*key).to_owned(), (*value).into())));
         }
         settings.extend(tls::proxy_settings(cluster));
-        settings.extend(number(cluster, LARGEST_MESSAGE).map(|bytes| (LARGEST_MESSAGE.to_owned(), bytes.into())));
+        settings.extend(
+            config_number(cluster, MAX_MESSAGE_SIZE_KEY).map(|bytes| (MAX_MESSAGE_SIZE_KEY.to_owned(), bytes.into())),
+        );
     }
-    for (key, value) in OwnMetrics::of(cluster).settings() {
+    for (key, value) in BuiltinMetrics::new(cluster).settings() {
         settings[key] = value.parse::<u16>().map_or_else(|_| value.clone().into(), Into::into);
     }
     format!("{settings:#}\n")
@@ -78,65 +80,65 @@ fn settings(cluster: &Cluster, proxies: &Proxies) -> String {
 
 /// The key for the maximum message size, which is copied from the brokers. Proxies do not know the brokers' limit, and
 /// by default reject gRPC messages above 4 MiB.
-const LARGEST_MESSAGE: &str = "maxMessageSize";
+const MAX_MESSAGE_SIZE_KEY: &str = "maxMessageSize";
 
 /// Enables ACL. A proxy fetches users and permissions from the brokers, using its own credentials.
-const ACCOUNTS: [(&str, &str); 6] = [
+const ACL_SETTINGS: [(&str, &str); 6] = [
     ("authenticationEnabled", "true"),
     ("authenticationMetadataProvider", "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider"),
     ("authorizationEnabled", "true"),
     ("authorizationMetadataProvider", "org.apache.rocketmq.proxy.auth.ProxyAuthorizationMetadataProvider"),
-    ASKED_BY_READERS,
+    OFFSET_QUERY_ALLOWLIST,
     ("enableAclRpcHookForClusterMode", "true"),
 ];
 
 fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
-    let on_nodes = |port: Option<u16>| subtree(port_or_nothing(port));
-    let own = context! {
+    let node_port = |port: Option<u16>| subtree(port_or_null(port));
+    let extra = context! {
         selector => pairs(selector(cluster, COMPONENT)),
         grpc => ports::PROXY_GRPC,
-        grpc_on_nodes => on_nodes(proxies.node_port.as_ref().map(|port| **port)),
+        grpc_on_nodes => node_port(proxies.node_port.as_ref().map(|port| **port)),
         remoting => *proxies.remoting_port,
-        remoting_on_nodes => on_nodes(proxies.node_port.as_ref().map(|_| *proxies.remoting_port)),
+        remoting_on_nodes => node_port(proxies.node_port.as_ref().map(|_| *proxies.remoting_port)),
     };
     let meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
-    network::open(cluster, "proxy-service.yaml.j2", meta, *proxies.service, own)
+    network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra)
 }
 
 fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: Pairs) -> Object {
     let name = naming::proxies(&cluster.release.name);
-    let facts = PodFacts {
+    let settings = PodSettings {
         grace_period: GRACE_PERIOD,
         anti_affinity: AntiAffinity::Preferred,
         annotations: checksum,
-        ..PodFacts::of(&proxies.process)
+        ..PodSettings::new(&proxies.process)
     };
-    let own = context! {
+    let extra = context! {
         config => naming::scriptless_config(&name, ""),
         replicas => *proxies.replicas,
     };
-    workload("proxy-deployment.yaml.j2", cluster, name, facts, container(cluster, proxies), own)
+    workload("proxy-deployment.yaml.j2", cluster, name, settings, container(cluster, proxies), extra)
 }
 
-fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerFacts {
+fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
     let offsets = Some("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
     let java = java::arguments(cluster, &proxies.process, offsets, "org.apache.rocketmq.proxy.ProxyStartup");
-    let ready = Question::Command(agent::probe(cluster, Role::Proxy, "ready"));
+    let readiness = ProbeHandler::Command(agent::probe(cluster, Role::Proxy, "ready"));
     let options = ["-pc".to_owned(), format!("{}/{CONFIG_FILE}", credentials::config_dir(cluster, Role::Proxy))];
     let grpc = u32::from(ports::PROXY_GRPC);
-    let own = [("grpc".to_owned(), grpc), ("remoting".to_owned(), u32::from(*proxies.remoting_port))];
+    let ports = [("grpc".to_owned(), grpc), ("remoting".to_owned(), u32::from(*proxies.remoting_port))];
     let env = Env::default()
         .set("ROCKETMQ_HOME", &cluster.image.home)
         .set("NAMESRV_ADDR", &cluster.name_servers.address_list)
         .set("CLUSTER_NAME", &cluster.cluster_name)
         .set("REMOTING_PORT", &proxies.remoting_port.to_string());
-    ContainerFacts {
+    ContainerSettings {
         command: vec!["java".to_owned()],
         args: java.into_iter().chain(options).collect(),
-        env: tls::for_scripts(cluster, env),
-        ports: own.into_iter().chain(OwnMetrics::of(cluster).port()).collect(),
-        probes: Some((Questions { ready, ..Questions::port(grpc) }, &TIMINGS)),
-        before_stop: BEFORE_STOP.map(str::to_owned).to_vec(),
-        ..ContainerFacts::default()
+        env: tls::script_env(cluster, env),
+        ports: ports.into_iter().chain(BuiltinMetrics::new(cluster).port()).collect(),
+        probes: Some((ProbeHandlers { readiness, ..ProbeHandlers::port(grpc) }, &TIMINGS)),
+        pre_stop: PRE_STOP.map(str::to_owned).to_vec(),
+        ..ContainerSettings::default()
     }
 }

@@ -3,7 +3,7 @@
 use minijinja::context;
 
 use super::java;
-use super::pod::{ContainerFacts, Env, PodFacts};
+use super::pod::{ContainerSettings, Env, PodSettings};
 use super::{Object, workload};
 use crate::cluster::{Cluster, naming};
 
@@ -20,7 +20,7 @@ pub fn deadline(cluster: &Cluster) -> u32 {
 /// Returns the Job. `content_hash` is the suffix of its name.
 pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Object {
     let test = &cluster.smoke_test;
-    let facts = PodFacts { grace_period: 5, ..PodFacts::of(&test.process) };
+    let settings = PodSettings { grace_period: 5, ..PodSettings::new(&test.process) };
     let env = Env::default()
         .field("POD_UID", "metadata.uid")
         .set("ROCKETMQ_HOME", &cluster.image.home)
@@ -29,9 +29,9 @@ pub(in crate::render) fn smoke_test(cluster: &Cluster, content_hash: &str) -> Ob
         .set("CLUSTER_NAME", &cluster.cluster_name)
         .set("TIMEOUT", &test.timeout.to_string());
     let command = ["/bin/sh", "-c"].map(str::to_owned).to_vec();
-    let env = java::for_tools(cluster, env);
-    let container = ContainerFacts { command, args: vec![SCRIPT.to_owned()], env, ..ContainerFacts::default() };
-    let own = context! { deadline => deadline(cluster) };
+    let env = java::tool_env(cluster, env);
+    let container = ContainerSettings { command, args: vec![SCRIPT.to_owned()], env, ..ContainerSettings::default() };
+    let extra = context! { deadline => deadline(cluster) };
     let name = naming::smoke_test(&cluster.release.name, content_hash);
-    workload("smoke-test-job.yaml.j2", cluster, name, facts, container, own)
+    workload("smoke-test-job.yaml.j2", cluster, name, settings, container, extra)
 }

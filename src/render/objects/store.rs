@@ -15,8 +15,8 @@ pub(in crate::render) const CLAIM: &str = "store";
 
 /// Returns the template context for Pods without a store.
 pub(super) fn none() -> Value {
-    let nothing = || subtree(yaml::Value::Null);
-    context! { claims => false, mounts => nothing(), volumes => nothing() }
+    let null = || subtree(yaml::Value::Null);
+    context! { claims => false, mounts => null(), volumes => null() }
 }
 
 /// Returns the template context for a store that is mounted at `path`.
@@ -37,11 +37,11 @@ pub(super) fn store(cluster: &Cluster, path: &str, size: &Quantity) -> Value {
 }
 
 pub(super) fn mount(kind: PersistenceType, path: &str) -> yaml::Value {
-    let folder = match kind {
+    let sub_path = match kind {
         PersistenceType::HostPath => "$(POD_NAMESPACE)/$(POD_NAME)".into(),
         _ => yaml::Value::Null,
     };
-    mapping([("name", CLAIM.into()), ("mountPath", path.into()), ("subPathExpr", folder)])
+    mapping([("name", CLAIM.into()), ("mountPath", path.into()), ("subPathExpr", sub_path)])
 }
 
 fn volume(cluster: &Cluster) -> Option<yaml::Value> {
@@ -57,13 +57,13 @@ fn volume(cluster: &Cluster) -> Option<yaml::Value> {
 }
 
 /// A Pod name, and the index of the node that has its volume.
-type Place<'a> = (&'a str, Option<usize>);
+type Placement<'a> = (&'a str, Option<usize>);
 
 /// Returns the local PV of a Pod, if the persistence type is `local`.
 pub(super) fn local_volume(
     cluster: &Cluster,
     component: Component,
-    (pod, node): Place<'_>,
+    (pod, node): Placement<'_>,
     size: &Quantity,
 ) -> Option<Object> {
     let persistence = &cluster.brokers.persistence;
@@ -72,13 +72,13 @@ pub(super) fn local_volume(
     }
     let node = cluster.nodes.get(node?)?;
     let namespace = &cluster.release.namespace;
-    let own = context! {
+    let extra = context! {
         size => size.to_string(),
         claim_namespace => namespace,
         claim => naming::claim(CLAIM, pod),
         path => naming::node_folder(&persistence.path, namespace, pod),
         node => &node.name.value,
     };
-    let meta = Metadata::of_volume(cluster, component, naming::local_volume(namespace, pod));
-    Some(object("local-volume.yaml.j2", meta, own))
+    let meta = Metadata::for_volume(cluster, component, naming::local_volume(namespace, pod));
+    Some(object("local-volume.yaml.j2", meta, extra))
 }

@@ -9,7 +9,7 @@ use minijinja::context;
 use serde_json::Value;
 
 use super::metadata::Metadata;
-use super::pod::{Env, folder};
+use super::pod::{Env, read_only_mount};
 use super::{Sink, object};
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Role, naming};
@@ -25,13 +25,13 @@ const DIR: &str = "/run/tls";
 const CERTIFICATE_FILE: &str = "/run/tls/tls.crt";
 const KEY_FILE: &str = "/run/tls/tls.key";
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let Some(tls) = cluster.tls.as_ref().filter(|tls| !tls.issuer.is_empty()) else { return Ok(()) };
     let hosts = Access::from(cluster).hosts();
     let (addresses, names): (Vec<&String>, Vec<&String>) =
         hosts.iter().partition(|host| host.parse::<IpAddr>().is_ok());
-    let texts = |all: Vec<&String>| subtree(sequence(all.into_iter().map(|one| one.as_str().into())));
-    let own = context! {
+    let texts = |hosts: Vec<&String>| subtree(sequence(hosts.into_iter().map(|host| host.as_str().into())));
+    let extra = context! {
         secret => &tls.secret,
         issuer => &tls.issuer,
         issuer_kind => tls.issuer_kind.word(),
@@ -39,7 +39,7 @@ pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics
         addresses => texts(addresses),
     };
     let meta = Metadata::new(cluster, Component::Shared, naming::certificate(&cluster.release.name));
-    sink.put(object("certificate.yaml.j2", meta, own))
+    sink.put(object("certificate.yaml.j2", meta, extra))
 }
 
 /// Returns the JVM options of a server.
@@ -66,7 +66,7 @@ pub(super) fn client_option(cluster: &Cluster) -> Option<&'static str> {
 }
 
 /// Sets `TLS` for scripts that connect to servers, if the servers require it.
-pub(super) fn for_scripts(cluster: &Cluster, env: Env) -> Env {
+pub(super) fn script_env(cluster: &Cluster, env: Env) -> Env {
     if cluster.refuses_plaintext() { env.set("TLS", "required") } else { env }
 }
 
@@ -86,18 +86,18 @@ pub(super) fn proxy_settings(cluster: &Cluster) -> Vec<(String, Value)> {
     settings.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()
 }
 
-fn serves(role: Role) -> bool {
+fn is_server(role: Role) -> bool {
     matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy)
 }
 
 /// Returns the main container's mount for the certificate.
 pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
-    let has_one = cluster.tls.is_some() && serves(role);
-    has_one.then(|| folder(VOLUME, DIR))
+    let is_needed = cluster.tls.is_some() && is_server(role);
+    is_needed.then(|| read_only_mount(VOLUME, DIR))
 }
 
 /// Returns the certificate volume. The kubelet propagates an updated Secret within a minute or two.
 pub(super) fn volume(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     let secret = mapping([("secretName", cluster.tls.as_ref()?.secret.as_str().into())]);
-    serves(role).then(|| mapping([("name", VOLUME.into()), ("secret", secret)]))
+    is_server(role).then(|| mapping([("name", VOLUME.into()), ("secret", secret)]))
 }

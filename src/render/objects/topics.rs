@@ -2,19 +2,19 @@
 
 use minijinja::context;
 
-use super::pod::{ContainerFacts, Env, PodFacts};
+use super::pod::{ContainerSettings, Env, PodSettings};
 use super::{Sink, agent, tls, workload};
 use crate::cluster::agent::{JVM_OVERHEAD_MIB, MIN_HEAP_MIB};
 use crate::cluster::{Cluster, Role, Topics, naming};
 use crate::diagnostic::Diagnostics;
 use crate::values::{ConsumerGroup, Topic, TopicAccess};
 
-pub(super) fn each(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
+pub(super) fn render(cluster: &Cluster, sink: &mut Sink) -> Result<(), Diagnostics> {
     let Some(topics) = &cluster.topics else { return Ok(()) };
     sink.put_job(|content_hash| {
-        let facts = PodFacts { grace_period: 1, ..PodFacts::of(&topics.process) };
+        let settings = PodSettings { grace_period: 1, ..PodSettings::new(&topics.process) };
         let name = naming::topics(&cluster.release.name, content_hash);
-        workload("topics-job.yaml.j2", cluster, name, facts, container(cluster, topics), context! {})
+        workload("topics-job.yaml.j2", cluster, name, settings, container(cluster, topics), context! {})
     })
 }
 
@@ -36,7 +36,7 @@ fn with_heap(topics: &Topics, env: Env) -> Env {
     env.set_default("RMQ_AGENT_HEAP", &format!("{heap}m"), &process.workload.extra_env)
 }
 
-fn container(cluster: &Cluster, topics: &Topics) -> ContainerFacts {
+fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     let members = cluster.groups.iter().flat_map(|group| &group.members);
     let brokers: Vec<String> = members.map(|member| format!("{}:{}", member.fqdn, member.port)).collect();
     let has_types = cluster.version.is_v5();
@@ -50,11 +50,12 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerFacts {
         format!("group {}{order}", group.name)
     };
     let lines = topics.topics.iter().map(topic).chain(topics.groups.iter().map(group));
-    let env = Env::of_pod().set("BROKERS", &brokers.join(" ")).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
-    ContainerFacts {
+    let env =
+        Env::pod_identity().set("BROKERS", &brokers.join(" ")).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
+    ContainerSettings {
         command: agent::command(cluster, Role::Topics),
         args: ["topics".to_owned()].into_iter().chain(lines).collect(),
-        env: with_heap(topics, tls::for_scripts(cluster, env)),
-        ..ContainerFacts::default()
+        env: with_heap(topics, tls::script_env(cluster, env)),
+        ..ContainerSettings::default()
     }
 }

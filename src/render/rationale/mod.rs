@@ -49,33 +49,34 @@ pub struct Found {
 /// An explanation, the templates that it applies to, and whether it applies only to DLedger brokers.
 struct Entry {
     templates: &'static str,
-    is_of_raft: bool,
+    is_raft_only: bool,
     reason: Reason,
 }
 
-static ALL: LazyLock<Vec<Entry>> = LazyLock::new(|| {
+static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     let (mut entries, mut templates) = (Vec::new(), "");
     let mut lines = include_str!("reasons.txt").lines();
     while let Some(line) = lines.next() {
         templates = line.strip_prefix("in ").unwrap_or(templates);
-        let Some(place) = line.strip_prefix("at ") else { continue };
-        let (place, rule) = place.split_once(' ').map_or((place, None), |(place, rule)| (place, Some(rule)));
-        let at = if place.ends_with('=') { At::Line(place) } else { At::Field(place) };
+        let Some(position) = line.strip_prefix("at ") else { continue };
+        let (position, rule) =
+            position.split_once(' ').map_or((position, None), |(position, rule)| (position, Some(rule)));
+        let at = if position.ends_with('=') { At::Line(position) } else { At::Field(position) };
         let [text, text_zh] = [lines.next(), lines.next()].map(Option::unwrap_or_default);
-        let is_of_raft = templates.ends_with(" raft");
-        entries.push(Entry { templates, is_of_raft, reason: Reason { at, text, text_zh, rule } });
+        let is_raft_only = templates.ends_with(" raft");
+        entries.push(Entry { templates, is_raft_only, reason: Reason { at, text, text_zh, rule } });
     }
     entries
 });
 
-fn shown(template: &str) -> impl Iterator<Item = &'static Entry> {
+fn entries_for(template: &str) -> impl Iterator<Item = &'static Entry> {
     let name = template.trim_end_matches(".yaml.j2");
-    ALL.iter().filter(move |entry| entry.templates.split(' ').any(|own| own == name))
+    ENTRIES.iter().filter(move |entry| entry.templates.split(' ').any(|template_name| template_name == name))
 }
 
 /// Returns all explanations for a template.
 pub fn all(template: &str) -> Vec<&'static Reason> {
-    shown(template).map(|entry| &entry.reason).collect()
+    entries_for(template).map(|entry| &entry.reason).collect()
 }
 
 /// Returns the explanations that apply to an object, in line order.
@@ -83,32 +84,33 @@ pub fn of(object: &Rendered) -> Vec<Found> {
     let source = Sources::new().add("", "");
     let span = Span::new(0, object.text.len());
     let Ok(tree) = yaml::parse(source, &object.text, span, Duplicates::LastWins) else { return Vec::new() };
-    let found = |reason: &'static Reason| {
+    let locate = |reason: &'static Reason| {
         let range = match reason.at {
-            At::Field(field) => key(&tree, field),
-            At::Line(start) => line(&object.text, start),
+            At::Field(field) => key_range(&tree, field),
+            At::Line(start) => line_range(&object.text, start),
         };
         Some(Found { range: range?, reason })
     };
     // Both the Service and the StatefulSet of DLedger brokers declare this port.
     let is_raft = object.text.contains("name: raft\n");
-    let reasons = shown(object.template).filter(|entry| is_raft || !entry.is_of_raft).map(|entry| &entry.reason);
-    let all: Vec<Found> = reasons.filter_map(found).collect();
-    let order = in_order(all.iter().map(|one| [one.range.start, 0, 0]));
-    order.into_iter().filter_map(|number| all.get(number).cloned()).collect()
+    let reasons =
+        entries_for(object.template).filter(|entry| is_raft || !entry.is_raft_only).map(|entry| &entry.reason);
+    let all: Vec<Found> = reasons.filter_map(locate).collect();
+    let order = in_order(all.iter().map(|annotation| [annotation.range.start, 0, 0]));
+    order.into_iter().filter_map(|index| all.get(index).cloned()).collect()
 }
 
 /// Returns the byte range of a field's key.
-fn key(tree: &Node, field: &str) -> Option<Range<usize>> {
+fn key_range(tree: &Node, field: &str) -> Option<Range<usize>> {
     let (mut path, mut rest) = (FieldPath::root(), field);
     while !rest.is_empty() {
         let inside = rest.strip_prefix('[').and_then(|inside| inside.split_once(']'));
-        let (step, behind) = inside.unwrap_or_else(|| rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())));
+        let (step, after) = inside.unwrap_or_else(|| rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())));
         match step.parse() {
             Ok(index) if inside.is_some() => path.push_index(index),
             _ => path.push_key(step),
         }
-        rest = behind;
+        rest = after;
         rest = rest.strip_prefix('.').unwrap_or(rest);
     }
     let node = tree.at(&path)?;
@@ -119,7 +121,7 @@ fn key(tree: &Node, field: &str) -> Option<Range<usize>> {
     key.or(node.location).map(|location| location.span.range())
 }
 
-fn line(text: &str, start: &str) -> Option<Range<usize>> {
+fn line_range(text: &str, start: &str) -> Option<Range<usize>> {
     let mut from = 0;
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start().len();

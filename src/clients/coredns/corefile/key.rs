@@ -39,8 +39,8 @@ const TRANSPORTS: [(&str, &str); 7] = [
 ];
 
 /// The length limits of DNS, in bytes.
-const LONGEST_NAME: usize = 255;
-const LONGEST_LABEL: usize = 63;
+const MAX_NAME_BYTES: usize = 255;
+const MAX_LABEL_BYTES: usize = 63;
 
 impl Key {
     /// Returns a key that is not parsed yet.
@@ -51,17 +51,17 @@ impl Key {
     /// Parses the token into transport, zone and port.
     pub(super) fn normalise(&mut self) -> Result<(), Fault> {
         let text = self.token.text.as_str();
-        let found = TRANSPORTS.iter().find_map(|(transport, port)| {
+        let scheme = TRANSPORTS.iter().find_map(|(transport, port)| {
             let rest = text.strip_prefix(transport)?.strip_prefix("://")?;
             Some((*transport, *port, rest))
         });
-        let (transport, default_port, rest) = found.unwrap_or(("dns", "53", text));
-        let (host, port) = split(rest).map_err(|why| self.fault(why))?;
+        let (transport, default_port, rest) = scheme.unwrap_or(("dns", "53", text));
+        let (host, port) = split_host_port(rest).map_err(|reason| self.error(reason))?;
         let zone = if is_network(host) {
             Zone::Reverse(host.to_owned())
         } else {
             let domain = qualified(host);
-            split(&domain).map_err(|why| self.fault(why))?;
+            split_host_port(&domain).map_err(|reason| self.error(reason))?;
             Zone::Domain(domain.chars().flat_map(char::to_lowercase).collect())
         };
         let port = port.map_or_else(|| default_port.to_owned(), |port| port.to_string());
@@ -69,11 +69,11 @@ impl Key {
         Ok(())
     }
 
-    fn fault(&self, why: &str) -> Fault {
-        let word = &self.token.text;
+    fn error(&self, reason: &str) -> Fault {
+        let text = &self.token.text;
         let help = "a server block begins with names of zones, each with its port if it has one: `.:53 {`";
-        let fault = Fault::new(self.token.span, say!("`{}` is no zone: {}", word, why), help);
-        Fault { is_of_variable: self.token.has_variable, ..fault }
+        let error = Fault::new(self.token.span, say!("`{}` is no zone: {}", text, reason), help);
+        Fault { is_of_variable: self.token.has_variable, ..error }
     }
 }
 
@@ -91,13 +91,13 @@ impl Zone {
 }
 
 /// Splits a key into host and port, and validates the host.
-fn split(text: &str) -> Result<(&str, Option<i64>), &'static str> {
+fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     let (host, port) = match text.rsplit_once(':') {
         Some((_, "")) => return Err("nothing follows the colon"),
         Some((host, port)) => port.parse().map_or((text, None), |port| (host, Some(port))),
         None => (text, None),
     };
-    if host.len() > LONGEST_NAME {
+    if host.len() > MAX_NAME_BYTES {
         return Err("it is longer than 255 bytes");
     }
     if !is_domain(host) {
@@ -134,36 +134,36 @@ fn is_domain(name: &str) -> bool {
     }
     let name = qualified(name);
     let bytes = name.as_bytes();
-    let (mut at, mut begin, mut length) = (0, 0, 0);
+    let (mut index, mut begin, mut length) = (0, 0, 0);
     let (mut was_dot, mut is_escaped) = (false, false);
-    while let Some(byte) = bytes.get(at) {
+    while let Some(byte) = bytes.get(index) {
         match byte {
             b'\\' => {
                 is_escaped = !is_escaped;
-                if length > LONGEST_NAME {
+                if length > MAX_NAME_BYTES {
                     return false;
                 }
-                let is_code = bytes.get(at + 1..at + 4).is_some_and(|code| code.iter().all(u8::is_ascii_digit));
+                let is_code = bytes.get(index + 1..index + 4).is_some_and(|code| code.iter().all(u8::is_ascii_digit));
                 let skipped = if is_code { 3 } else { 1 };
-                at += skipped;
+                index += skipped;
                 begin += skipped;
                 was_dot = false;
             }
             b'.' => {
                 is_escaped = false;
-                let label = at - begin;
-                if was_dot || (at == 0 && bytes.len() > 1) || label > LONGEST_LABEL {
+                let label = index - begin;
+                if was_dot || (index == 0 && bytes.len() > 1) || label > MAX_LABEL_BYTES {
                     return false;
                 }
                 length += 1 + label;
-                if length > LONGEST_NAME + 1 {
+                if length > MAX_NAME_BYTES + 1 {
                     return false;
                 }
-                (was_dot, begin) = (true, at + 1);
+                (was_dot, begin) = (true, index + 1);
             }
             _ => (was_dot, is_escaped) = (false, false),
         }
-        at += 1;
+        index += 1;
     }
     !is_escaped
 }

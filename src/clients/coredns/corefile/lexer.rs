@@ -47,7 +47,7 @@ impl Lexer<'_> {
     /// the next whitespace.
     fn token(&mut self) -> Option<Token> {
         let (mut word, mut start, mut line) = (String::new(), 0, self.line);
-        let mut is_hidden = false;
+        let mut is_comment = false;
         let mut end = 0;
         while let Some((offset, c)) = self.chars.next() {
             match c {
@@ -55,14 +55,14 @@ impl Lexer<'_> {
                 c if c.is_whitespace() => {
                     if c == '\n' {
                         self.line += 1;
-                        is_hidden = false;
+                        is_comment = false;
                     }
                     if !word.is_empty() {
                         break;
                     }
                 }
-                '#' => is_hidden = true,
-                _ if is_hidden => {}
+                '#' => is_comment = true,
+                _ if is_comment => {}
                 '"' if word.is_empty() => return self.quoted(offset),
                 c => {
                     if word.is_empty() {
@@ -108,13 +108,13 @@ fn token(text: String, line: usize, span: Span) -> Token {
 mod tests {
     use super::*;
 
-    fn words(text: &str) -> Vec<(usize, String)> {
+    fn lines_and_texts(text: &str) -> Vec<(usize, String)> {
         tokens(text).into_iter().map(|token| (token.line, token.text)).collect()
     }
 
     #[test]
-    fn words_are_cut_as_coredns_cuts_them() {
-        for (text, want) in [
+    fn tokens_match_those_of_coredns() {
+        for (text, expected) in [
             ("\u{feff}a b", &[(1, "a"), (1, "b")][..]),
             ("a # b c\nd", &[(1, "a"), (2, "d")]),
             ("a#b c\nd", &[(1, "a"), (1, "c"), (2, "d")]),
@@ -126,13 +126,14 @@ mod tests {
             ("x \"", &[(1, "x")]),
             ("a\u{a0}b\u{2003}c", &[(1, "a"), (1, "b"), (1, "c")]),
         ] {
-            let want: Vec<(usize, String)> = want.iter().map(|(line, word)| (*line, (*word).to_owned())).collect();
-            assert_eq!(words(text), want, "{text:?}");
+            let expected: Vec<(usize, String)> =
+                expected.iter().map(|(line, word)| (*line, (*word).to_owned())).collect();
+            assert_eq!(lines_and_texts(text), expected, "{text:?}");
         }
     }
 
     #[test]
-    fn places_cover_the_words_as_they_are_written() {
+    fn spans_cover_the_source_text() {
         let text = "a \"b c\"  中#x\n";
         let slices: Vec<&str> = tokens(text).iter().filter_map(|token| text.get(token.span.range())).collect();
         assert_eq!(slices, ["a", "\"b c\"", "中"]);

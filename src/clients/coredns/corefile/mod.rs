@@ -76,7 +76,7 @@ impl Corefile {
         let mut corefile = parser::parse(text)?;
         for block in &mut corefile.blocks {
             let normalised = block.keys.iter_mut().try_for_each(Key::normalise);
-            normalised.map_err(|fault| block.comment().unwrap_or(fault))?;
+            normalised.map_err(|error| block.slash_comment_error().unwrap_or(error))?;
         }
         Ok(corefile)
     }
@@ -102,8 +102,8 @@ impl Directive {
 
     /// Returns true if the name is syntactically valid for a plugin.
     pub fn is_plugin(&self) -> bool {
-        let is_usual = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
-        !self.name.is_empty() && self.name.bytes().all(is_usual)
+        let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
+        !self.name.is_empty() && self.name.bytes().all(is_name_byte)
     }
 
     /// Returns the first token of each line directly inside the directive's braces.
@@ -123,7 +123,7 @@ impl Directive {
 
 impl ServerBlock {
     /// Returns an error if the first key starts with `//`, which is not a comment in a Corefile.
-    pub(super) fn comment(&self) -> Option<Fault> {
+    pub(super) fn slash_comment_error(&self) -> Option<Fault> {
         let first = self.keys.first().filter(|key| key.token.text.starts_with("//"))?;
         Some(Fault::new(first.token.span, "`//` begins no comment in a Corefile", "use `#`"))
     }

@@ -12,9 +12,9 @@ use super::{Corefile, Directive, Fault, Key, ServerBlock, variables};
 use crate::diagnostic::source::Span;
 
 /// CoreDNS stops after this many snippet imports, to break cycles.
-const MOST_IMPORTS: usize = 10_000;
+const MAX_IMPORTS: usize = 10_000;
 /// More tokens than any Corefile that fits into a ConfigMap has.
-const MOST_TOKENS: usize = 500_000;
+const MAX_TOKENS: usize = 500_000;
 
 /// Parses the server blocks of a Corefile.
 pub(super) fn parse(text: &str) -> Result<Corefile, Fault> {
@@ -22,10 +22,10 @@ pub(super) fn parse(text: &str) -> Result<Corefile, Fault> {
 
     rest.reverse();
     let mut parser = Parser { rest, end: text.len(), ..Parser::default() };
-    while parser.step() {
+    while parser.advance() {
         parser.server_block()?;
     }
-    Ok(parser.done)
+    Ok(parser.corefile)
 }
 
 #[derive(Default)]
@@ -40,26 +40,26 @@ struct Parser {
     snippets: BTreeMap<String, Vec<Token>>,
     expansions: usize,
     /// The number of tokens that imports have added.
-    brought: usize,
-    done: Corefile,
+    imported_tokens: usize,
+    corefile: Corefile,
     block: ServerBlock,
 }
 
 impl Parser {
-    fn step(&mut self) -> bool {
+    fn advance(&mut self) -> bool {
         let Some(next) = self.rest.pop() else { return false };
         self.previous = self.current.replace(next);
         true
     }
 
     /// Advances to the next token if it is on the same line.
-    fn step_on_line(&mut self) -> bool {
+    fn advance_on_line(&mut self) -> bool {
         let here = self.current.as_ref().map(Token::last_line);
-        here == self.rest.last().map(|next| next.line) && self.step()
+        here == self.rest.last().map(|next| next.line) && self.advance()
     }
 
     /// Undoes the last advance.
-    fn back(&mut self) {
+    fn retreat(&mut self) {
         self.rest.extend(self.current.take());
         self.current = self.previous.take();
     }
@@ -79,12 +79,12 @@ impl Parser {
         self.current.as_ref().map_or(Span::new(self.end, self.end), |token| token.span)
     }
 
-    fn fault<T>(&self, message: impl Into<Sentence>, help: impl Into<Sentence>) -> Result<T, Fault> {
+    fn error<T>(&self, message: impl Into<Sentence>, help: impl Into<Sentence>) -> Result<T, Fault> {
         Err(Fault::new(self.span(), message, help))
     }
 
-    fn number(&self) -> usize {
-        self.done.blocks.len()
+    fn block_index(&self) -> usize {
+        self.corefile.blocks.len()
     }
 
     fn server_block(&mut self) -> Result<(), Fault> {
@@ -99,27 +99,27 @@ impl Parser {
             }
         }
         if !self.block.keys.is_empty() {
-            self.done.blocks.push(std::mem::take(&mut self.block));
+            self.corefile.blocks.push(std::mem::take(&mut self.block));
         }
         Ok(())
     }
 
     /// Parses the keys of a server block. Returns false if the file ends after them.
     fn keys(&mut self) -> Result<bool, Fault> {
-        let mut is_more_wanted = false;
+        let mut expects_key = false;
         loop {
             let Some(mut token) = self.current.clone() else { return Ok(false) };
             variables::replace(&mut token);
             if token.text == "import" && self.is_new_line() {
                 self.import(ImportPlace::Top)?;
-                if self.step() {
+                if self.advance() {
                     continue;
                 }
-                return self.keys_end(is_more_wanted);
+                return self.keys_end(expects_key);
             }
             if token.text == "{" {
-                if is_more_wanted {
-                    return self.fault(
+                if expects_key {
+                    return self.error(
                         "expected another name behind the comma, found `{`",
                         "take the comma away, or write the name that is missing",
                     );
@@ -127,23 +127,23 @@ impl Parser {
                 return Ok(true);
             }
             if !token.text.is_empty() {
-                is_more_wanted = token.text.ends_with(',');
-                if is_more_wanted {
+                expects_key = token.text.ends_with(',');
+                if expects_key {
                     token.text.pop();
                 }
                 self.block.keys.push(Key::raw(token));
             }
-            if !self.step() {
-                return self.keys_end(is_more_wanted);
+            if !self.advance() {
+                return self.keys_end(expects_key);
             }
-            if !is_more_wanted && self.is_new_line() {
+            if !expects_key && self.is_new_line() {
                 return Ok(true);
             }
         }
     }
 
-    fn keys_end(&self, is_more_wanted: bool) -> Result<bool, Fault> {
-        if is_more_wanted {
+    fn keys_end(&self, expects_key: bool) -> Result<bool, Fault> {
+        if expects_key {
             let message = "the file ends behind a comma";
             let help = "write the name that is missing, or take the comma away";
             return Err(Fault::new(Span::new(self.end, self.end), message, help));
@@ -159,16 +159,16 @@ impl Parser {
 
     fn snippet(&mut self, name: String) -> Result<(), Fault> {
         if self.snippets.contains_key(&name) {
-            return self.fault(say!("the snippet `({})` is there twice", name), "give one of them another name");
+            return self.error(say!("the snippet `({})` is there twice", name), "give one of them another name");
         }
         let opening = self.span();
         if !self.is_at("{") {
             let help = "begin its body on the same line: `(name) {`";
-            return self.fault(format!("expected `{{` behind the snippet `({name})`"), help);
+            return self.error(format!("expected `{{` behind the snippet `({name})`"), help);
         }
         let mut depth = 1;
         let mut body: Vec<Token> = Vec::new();
-        while self.step() {
+        while self.advance() {
             match self.current.as_ref().map(|token| token.text.as_str()) {
                 Some("}") => depth -= 1,
                 Some("{") => depth += 1,
@@ -180,9 +180,9 @@ impl Parser {
             body.extend(self.current.clone());
         }
         if depth > 0 {
-            return Err(unclosed(opening, say!("the snippet `({})`", name)));
+            return Err(unclosed_error(opening, say!("the snippet `({})`", name)));
         }
-        refuse_itself(&name, &body)?;
+        reject_self_import(&name, &body)?;
         for token in &mut body {
             token.is_imported = true;
         }
@@ -193,26 +193,26 @@ impl Parser {
     fn body(&mut self) -> Result<(), Fault> {
         if !self.is_at("{") {
             // A file with a single server block needs no braces: this token is the first directive.
-            self.back();
+            self.retreat();
             return self.directives();
         }
         let opening = self.span();
         self.block.open = self.current.clone();
         self.directives()?;
         if !self.is_at("}") {
-            return Err(unclosed(opening, "the server block"));
+            return Err(unclosed_error(opening, "the server block"));
         }
         Ok(())
     }
 
     fn directives(&mut self) -> Result<(), Fault> {
-        while self.step() {
+        while self.advance() {
             if self.is_at("}") {
                 self.block.close = self.current.clone();
                 break;
             }
             if self.is_at("import") {
-                self.import(ImportPlace::Block(self.number()))?;
+                self.import(ImportPlace::Block(self.block_index()))?;
                 continue;
             }
             self.directive()?;
@@ -222,23 +222,23 @@ impl Parser {
 
     fn directive(&mut self) -> Result<(), Fault> {
         let Some(first) = self.current.clone() else { return Ok(()) };
-        let mut directive = Directive { name: variables::without(&first.text), tokens: vec![first] };
+        let mut directive = Directive { name: variables::strip(&first.text), tokens: vec![first] };
         let mut open: Vec<Span> = Vec::new();
-        while self.step() {
+        while self.advance() {
             if self.is_at("{") {
                 open.push(self.span());
             } else if self.is_new_line() && open.is_empty() {
-                self.back();
+                self.retreat();
                 break;
             } else if self.is_at("}") {
                 if open.pop().is_none() {
-                    return self.fault(
+                    return self.error(
                         "there is no `{` for this `}`",
                         "put it on a line of its own if it ends the server block, or take it away",
                     );
                 }
             } else if self.is_at("import") && self.is_new_line() {
-                self.import(ImportPlace::Directive(self.number()))?;
+                self.import(ImportPlace::Directive(self.block_index()))?;
                 continue;
             }
             if let Some(token) = &mut self.current {
@@ -247,7 +247,7 @@ impl Parser {
             }
         }
         if let Some(opening) = open.pop() {
-            return Err(unclosed(opening, format!("`{}`", directive.name)));
+            return Err(unclosed_error(opening, format!("`{}`", directive.name)));
         }
         self.block.directives.push(directive);
         Ok(())
@@ -256,47 +256,47 @@ impl Parser {
     /// Replaces `import` and its argument with the imported tokens, and makes the preceding token current.
     fn import(&mut self, place: ImportPlace) -> Result<(), Fault> {
         let (before, import) = (self.previous.clone(), self.span());
-        if !self.step_on_line() {
-            return self.fault("`import` names nothing", "name a snippet or a file on the same line, or take it away");
+        if !self.advance_on_line() {
+            return self.error("`import` names nothing", "name a snippet or a file on the same line, or take it away");
         }
         let Some(mut pattern) = self.current.clone() else { return Ok(()) };
         variables::replace(&mut pattern);
         if pattern.text.is_empty() {
-            return self.fault("`import` names nothing", "name a snippet or a file");
+            return self.error("`import` names nothing", "name a snippet or a file");
         }
-        if self.step_on_line() {
+        if self.advance_on_line() {
             return self
-                .fault("`import` takes one name only", "write an `import` of its own for each, on its own line");
+                .error("`import` takes one name only", "write an `import` of its own for each, on its own line");
         }
         if let Some(body) = self.snippets.get(&pattern.text) {
             self.expansions += 1;
-            self.brought += body.len();
-            if self.expansions > MOST_IMPORTS || self.brought > MOST_TOKENS {
+            self.imported_tokens += body.len();
+            if self.expansions > MAX_IMPORTS || self.imported_tokens > MAX_TOKENS {
                 let help = "take out the `import` by which a snippet leads back to itself";
-                return self.fault("the imports of snippets do not end", help);
+                return self.error("the imports of snippets do not end", help);
             }
             self.rest.extend(body.iter().rev().cloned());
         } else {
             import::check(&pattern)?;
             let span = Span { start: import.start, end: pattern.span.end.max(import.start) };
-            self.done.imports.push(Import { pattern: pattern.text, span, place });
+            self.corefile.imports.push(Import { pattern: pattern.text, span, place });
         }
         self.current = before;
         Ok(())
     }
 }
 
-fn unclosed(opening: Span, what: impl Into<Sentence>) -> Fault {
+fn unclosed_error(opening: Span, what: impl Into<Sentence>) -> Fault {
     Fault::new(opening, say!("{} is not closed", what.into()), "add the `}` that is missing")
 }
 
 /// Rejects a snippet that imports itself.
-fn refuse_itself(name: &str, body: &[Token]) -> Result<(), Fault> {
+fn reject_self_import(name: &str, body: &[Token]) -> Result<(), Fault> {
     let mut before: Option<&Token> = None;
     for pair in body.windows(2) {
         let [import, argument] = pair else { continue };
         let is_first = before.is_none_or(|before| before.line != import.line);
-        if import.text == "import" && is_first && variables::without(&argument.text) == name {
+        if import.text == "import" && is_first && variables::strip(&argument.text) == name {
             let message = say!("the snippet `({})` imports itself", name);
             return Err(Fault::new(import.span, message, "take the `import` out of it"));
         }

@@ -3,24 +3,24 @@
 use super::Token;
 
 /// Removes all variable references, as CoreDNS does if the variables are unset.
-pub(super) fn without(word: &str) -> String {
-    taken_out(&taken_out(word, "{%", "%}"), "{$", "}")
+pub(super) fn strip(word: &str) -> String {
+    strip_references(&strip_references(word, "{%", "%}"), "{$", "}")
 }
 
 /// Removes variable references from a token, and sets `has_variable` if there were any.
 pub(super) fn replace(token: &mut Token) {
-    let text = without(&token.text);
+    let text = strip(&token.text);
     token.has_variable |= text != token.text;
     token.text = text;
 }
 
 /// The maximum number of references to remove from one token. Each needs a pass over the text.
-const MOST: usize = 100;
+const MAX_REFERENCES: usize = 100;
 
 /// Removes references of one syntax. As in CoreDNS, a reference with an empty name ends the search.
-fn taken_out(word: &str, open: &str, close: &str) -> String {
+fn strip_references(word: &str, open: &str, close: &str) -> String {
     let mut word = word.to_owned();
-    for _ in 0..MOST {
+    for _ in 0..MAX_REFERENCES {
         let Some(rest) = word.find(open).and_then(|start| word.get(start..)) else { break };
         match rest.find(close).and_then(|end| rest.get(..end + close.len())) {
             Some(reference) if reference.len() > open.len() + close.len() => word = word.replace(reference, ""),
@@ -36,7 +36,7 @@ mod tests {
 
     #[test]
     fn references_are_found_as_coredns_finds_them() {
-        for (word, want) in [
+        for (word, expected) in [
             ("{$A}:53", ":53"),
             ("a{%B%}c", "ac"),
             ("{$}{$A}", "{$}{$A}"),
@@ -47,7 +47,7 @@ mod tests {
             ("{$A}{$A}x", "x"),
             ("$A {", "$A {"),
         ] {
-            assert_eq!(without(word), want, "{word}");
+            assert_eq!(strip(word), expected, "{word}");
         }
     }
 }

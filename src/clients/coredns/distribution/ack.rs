@@ -1,7 +1,7 @@
 //! Alibaba Cloud ACK with managed CoreDNS: the object `CustomDNSConfig`.
 
 use super::object::{document, list, mapping, object};
-use super::{Distribution, NodeLocal, Order, Printed, stock};
+use super::{Context, Distribution, NodeLocal, Printed, stock};
 use crate::clients::coredns::{Strategy, addressed};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Said;
@@ -10,43 +10,43 @@ use crate::yaml::Value;
 pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "ack",
     title: "ACK",
-    best: Strategy::Zone,
-    unfit: &[(Strategy::Hosts, ZONES_ONLY), (Strategy::Rewrite, ZONES_ONLY)],
-    node_local: NodeLocal::AsksCoreDns(Said(
+    default_strategy: Strategy::Zone,
+    unsupported: &[(Strategy::Hosts, ZONES_ONLY), (Strategy::Rewrite, ZONES_ONLY)],
+    node_local: NodeLocal::ForwardsToCoreDns(Said(
         "ACK documents it as a cache before CoreDNS, which is the place to configure",
         "按 ACK 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
-    print,
+    generate,
 };
 
 const ZONES_ONLY: &str = "managed CoreDNS takes zones with host names from a CustomDNSConfig and nothing else";
 
-const ADD: Said = Said(
+const MERGE_WITH_EXISTING: Said = Said(
     "There is one such object. If `kubectl get customdnsconfig default -o yaml` shows zones, add this one to them.",
     "这种对象只有一个。如果 `kubectl get customdnsconfig default -o yaml` 显示已有 zone，请把这个 zone 加进去。",
 );
-const UNTRIED: Said = Said(
+const UNTESTED_NOTE: Said = Said(
     "Names without a domain stand in the zone `.`, which was not tried on ACK: try it apart from production, or\n\
      give the names a domain by `external.domain`.",
     "不带域的名称放在 zone `.` 中，这在 ACK 上没有测试过：请先在非生产环境试用，或用 `external.domain` 给名称加上域。",
 );
 
-fn print(order: &Order<'_>) -> Result<Printed, Diagnostics> {
-    let records = addressed(order.cluster)?;
+fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+    let records = addressed(context.cluster)?;
     let hosts = records.iter().map(|(address, record)| {
         mapping([("hostName", Value::from(record.name.as_str())), ("ipAddress", Value::from(address.to_string()))])
     });
-    let domain = &order.cluster.external.domain;
+    let domain = &context.cluster.external.domain;
     let zone = if domain.is_empty() { "." } else { domain.as_str() };
     let zone = mapping([("name", Value::from(zone)), ("hosts", list(hosts))]);
     let spec = mapping([("zones", list([zone]))]);
     let object =
         object("networking.alibabacloud.com/v1beta1", "CustomDNSConfig", ("default", "default"), ("spec", spec));
     let mut comments = vec![
-        order.heading(Said("the managed CoreDNS of {}", "{} 的托管 CoreDNS")),
-        order.apply(),
-        order.say(ADD, &[]),
-        order.say(
+        context.heading(Said("the managed CoreDNS of {}", "{} 的托管 CoreDNS")),
+        context.apply_comment(),
+        context.comment(MERGE_WITH_EXISTING, &[]),
+        context.comment(
             Said(
                 "Where CoreDNS is not managed, its Corefile is edited:",
                 "CoreDNS 不是托管的时，请修改它的 Corefile：",
@@ -54,10 +54,10 @@ fn print(order: &Order<'_>) -> Result<Printed, Diagnostics> {
             &[],
         ),
     ];
-    comments.extend(stock::edit(order, "coredns", ""));
+    comments.extend(stock::edit_commands(context, "coredns", ""));
     if domain.is_empty() {
-        comments.push(order.say(UNTRIED, &[]));
+        comments.push(context.comment(UNTESTED_NOTE, &[]));
     }
-    comments.extend(order.node_local()?);
-    Ok(Printed::under(&comments, &document(object)))
+    comments.extend(context.node_local()?);
+    Ok(Printed::with_comments(&comments, &document(object)))
 }

@@ -2,7 +2,7 @@
 //! its `*.server` keys at the top level.
 
 use super::object::{config_map, document, lines};
-use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
+use super::{CORE_DNS, Context, Distribution, NodeLocal, Printed};
 use crate::clients::coredns::Strategy;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Said;
@@ -11,50 +11,58 @@ use crate::i18n::Said;
 pub(super) const K3S: Distribution = Distribution {
     word: "k3s",
     title: "k3s",
-    best: Strategy::Zone,
-    unfit: &[(Strategy::Hosts, "its server block `.:53` has a hosts block, and CoreDNS takes only one")],
+    default_strategy: Strategy::Zone,
+    unsupported: &[(Strategy::Hosts, "its server block `.:53` has a hosts block, and CoreDNS takes only one")],
     node_local: NodeLocal::Bypasses,
-    print: |order| print(order, &[RELOAD]),
+    generate: |context| generate(context, &[RELOAD_NOTE]),
 };
 
 /// Azure Kubernetes Service: the Corefile is managed.
 pub(super) const AKS: Distribution = Distribution {
     word: "aks",
     title: "AKS",
-    best: Strategy::Zone,
-    unfit: &[],
-    node_local: NodeLocal::AsksCoreDns(Said(
+    default_strategy: Strategy::Zone,
+    unsupported: &[],
+    node_local: NodeLocal::ForwardsToCoreDns(Said(
         "LocalDNS, `kubeDNSOverrides`: the zone `.` is forwarded to ClusterCoreDNS unless you changed it",
         "LocalDNS 的 `kubeDNSOverrides`：除非你修改过，zone `.` 会转发给 ClusterCoreDNS",
     )),
-    print: |order| print(order, if order.strategy == Strategy::Hosts { &[RESTART, PRIVATE] } else { &[RESTART] }),
+    generate: |context| {
+        generate(
+            context,
+            if context.strategy == Strategy::Hosts { &[RESTART_NOTE, PRIVATE_CLUSTER_NOTE] } else { &[RESTART_NOTE] },
+        )
+    },
 };
 
-const RELOAD: Said =
+const RELOAD_NOTE: Said =
     Said("CoreDNS reads it within two minutes, without a restart.", "CoreDNS 会在两分钟内读取，无需重启。");
-const RESTART: Said = Said(
+const RESTART_NOTE: Said = Said(
     "Then: kubectl -n kube-system rollout restart deployment coredns",
     "然后：kubectl -n kube-system rollout restart deployment coredns",
 );
-const PRIVATE: Said = Said(
+const PRIVATE_CLUSTER_NOTE: Said = Said(
     "Private clusters have a hosts block already, and CoreDNS takes only one: there, `--strategy zone`.",
     "私有集群已有 hosts 块，而 CoreDNS 只接受一个：此时请用 `--strategy zone`。",
 );
 
 /// Returns the ConfigMap. Server-side apply preserves keys that other managers own.
-fn print(order: &Order<'_>, remarks: &[Said]) -> Result<Printed, Diagnostics> {
-    let ending = match order.strategy {
+fn generate(context: &Context<'_>, notes: &[Said]) -> Result<Printed, Diagnostics> {
+    let extension = match context.strategy {
         Strategy::Zone => "server",
         Strategy::Hosts | Strategy::Rewrite => "override",
     };
-    let key = order.key(ending);
+    let key = context.key(extension);
 
     let patch = format!(
         "kubectl -n kube-system patch configmap coredns-custom --type=json -p '[{{\"op\":\"remove\",\"path\":\"/data/{key}\"}}]'"
     );
-    let take_out = order.say(Said("Take out: {}", "删除：{}"), &[&patch]);
-    let mut comments = vec![order.heading(CORE_DNS), order.apply(), take_out];
-    comments.extend(remarks.iter().map(|remark| order.say(*remark, &[])));
-    comments.extend(order.node_local()?);
-    Ok(Printed::under(&comments, &document(config_map("coredns-custom", &key, lines(&order.snippet()?.lines)))))
+    let remove_comment = context.comment(Said("Take out: {}", "删除：{}"), &[&patch]);
+    let mut comments = vec![context.heading(CORE_DNS), context.apply_comment(), remove_comment];
+    comments.extend(notes.iter().map(|note| context.comment(*note, &[])));
+    comments.extend(context.node_local()?);
+    Ok(Printed::with_comments(
+        &comments,
+        &document(config_map("coredns-custom", &key, lines(&context.snippet()?.lines))),
+    ))
 }

@@ -1,7 +1,7 @@
 //! `KubeKey`, which generates the ConfigMaps from the `dns:` section of its cluster file.
 
 use super::object::{document, list, mapping};
-use super::{Distribution, NodeLocal, Order, Printed, node_local, object};
+use super::{Context, Distribution, NodeLocal, Printed, node_local, object};
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Said;
@@ -10,56 +10,58 @@ use crate::yaml::Value;
 pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "kubekey",
     title: "KubeKey",
-    best: Strategy::Hosts,
-    unfit: &[(Strategy::Zone, "its `externalZones` can only forward to other DNS servers")],
-    node_local: NodeLocal::AnswersHosts,
-    print,
+    default_strategy: Strategy::Hosts,
+    unsupported: &[(Strategy::Zone, "its `externalZones` can only forward to other DNS servers")],
+    node_local: NodeLocal::ServesHosts,
+    generate,
 };
 
-const PUT: Said = Said(
+const WHERE_TO_PUT: Said = Said(
     "Put it under `spec:` of the Cluster file of KubeKey 3.1 before `kk create cluster`. For a cluster that runs, edit\n\
      its Corefiles with the same lines: `rmq coredns merge`.",
     "执行 `kk create cluster` 之前，把它放到 KubeKey 3.1 的 Cluster 文件的 `spec:` 之下。\n\
      集群已在运行时，用 `rmq coredns merge` 把同样的行加入它的 Corefile。",
 );
-const HOSTS: Said = Said(
+const HOSTS_NOTE: Said = Said(
     "CoreDNS and NodeLocal DNSCache both answer from dnsEtcHosts.\n\
      KubeKey 4.0 has two lists for it, and NodeLocal DNSCache answers only with both:",
     "CoreDNS 和 NodeLocal DNSCache 都按 dnsEtcHosts 应答。\n\
      KubeKey 4.0 为此有两个列表，两个都填写时 NodeLocal DNSCache 才会应答：",
 );
-const REWRITE: Said = Said(
+const REWRITE_NOTE: Said = Said(
     "KubeKey 4.0 has no rewriteBlock: there, each line is an item of additional_configs in the zone `.:53` of\n\
      dns.coredns.zone_configs, whose other keys must then stand in the file too.",
     "KubeKey 4.0 没有 rewriteBlock：每一行写成 dns.coredns.zone_configs 中 zone `.:53` 的 additional_configs 的一项，\n\
      此时 zone_configs 的其他键也必须写在文件中。",
 );
-const ADDRESS: Said = Said(
+const PLACEHOLDER_NOTE: Said = Said(
     "Replace COREDNS by what `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` prints.",
     "把 COREDNS 替换为 `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` 的输出。",
 );
 
-fn print(order: &Order<'_>) -> Result<Printed, Diagnostics> {
-    let Snippet { lines, entries, .. } = order.snippet()?;
-    let mut comments = vec![order.heading(Said("{}", "{}")), order.say(PUT, &[])];
+fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+    let Snippet { lines, entries, .. } = context.snippet()?;
+    let mut comments = vec![context.heading(Said("{}", "{}")), context.comment(WHERE_TO_PUT, &[])];
     let mut fields = Vec::new();
-    if order.strategy == Strategy::Hosts {
-        comments.push(order.say(HOSTS, &[]));
-        comments.extend(version_4(&entries));
+    if context.strategy == Strategy::Hosts {
+        comments.push(context.comment(HOSTS_NOTE, &[]));
+        comments.extend(kubekey_4_example(&entries));
         fields.push(("dnsEtcHosts", object::lines(&entries)));
     } else {
-        comments.push(order.say(REWRITE, &[]));
+        comments.push(context.comment(REWRITE_NOTE, &[]));
         fields.push(("coredns", mapping([("rewriteBlock", object::lines(&lines))])));
-        if order.has_node_local {
-            comments.push(order.say(ADDRESS, &[]));
-            fields
-                .push(("nodelocaldns", mapping([("externalZones", node_local::asked(order.cluster, "COREDNS", "")?)])));
+        if context.has_node_local {
+            comments.push(context.comment(PLACEHOLDER_NOTE, &[]));
+            fields.push((
+                "nodelocaldns",
+                mapping([("externalZones", node_local::external_zones(context.cluster, "COREDNS", "")?)]),
+            ));
         }
     }
-    Ok(Printed::under(&comments, &document(mapping([("dns", mapping(fields))]))))
+    Ok(Printed::with_comments(&comments, &document(mapping([("dns", mapping(fields))]))))
 }
 
-fn version_4(entries: &[String]) -> Vec<String> {
+fn kubekey_4_example(entries: &[String]) -> Vec<String> {
     let lines = || list(entries.iter().map(|entry| Value::from(entry.as_str())));
     let section = mapping([("dns_etc_hosts", lines()), ("coredns", mapping([("dns_etc_hosts", lines())]))]);
     document(mapping([("dns", section)])).lines().map(|line| format!("  {line}")).collect()

@@ -29,12 +29,12 @@ pub struct Distribution {
     /// The display name.
     pub title: &'static str,
     /// The default strategy.
-    best: Strategy,
+    default_strategy: Strategy,
     /// The unsupported strategies, each with the reason.
-    unfit: &'static [(Strategy, &'static str)],
+    unsupported: &'static [(Strategy, &'static str)],
     /// How its `NodeLocal DNSCache` resolves names outside the cluster domain.
     node_local: NodeLocal,
-    print: fn(&Order<'_>) -> Result<Printed, Diagnostics>,
+    generate: fn(&Context<'_>) -> Result<Printed, Diagnostics>,
 }
 
 /// How the `NodeLocal DNSCache` of a distribution resolves names outside the cluster domain.
@@ -43,9 +43,9 @@ enum NodeLocal {
     /// Forwards them to the node's resolver, bypassing CoreDNS.
     Bypasses,
     /// Bypasses CoreDNS, but the distribution also gives it CoreDNS' hosts entries.
-    AnswersHosts,
+    ServesHosts,
     /// Forwards them to CoreDNS. The text says where the distribution documents this.
-    AsksCoreDns(Said),
+    ForwardsToCoreDns(Said),
 }
 
 /// All distributions, in the order in which `--help` lists them.
@@ -63,7 +63,7 @@ pub const ALL: [&Distribution; 10] = [
 ];
 
 /// The inputs for generating a distribution's DNS configuration.
-struct Order<'a> {
+struct Context<'a> {
     name: &'static str,
     cluster: &'a Access,
     strategy: Strategy,
@@ -97,31 +97,33 @@ impl Distribution {
     pub fn custom(
         &self,
         cluster: &Access,
-        asked: Option<Strategy>,
+        requested: Option<Strategy>,
         has_node_local: bool,
         language: Language,
     ) -> Report<Printed> {
-        let strategy = asked.or_else(|| Strategy::of(cluster)).unwrap_or(self.best);
-        if let Some((_, reason)) = self.unfit.iter().find(|(unfit, _)| *unfit == strategy) {
-            let refused = self.refused(strategy, reason);
-            let of_values = if asked.is_none() { cluster.dns_strategy.location } else { None };
-            return Report::failed(refused.at(of_values));
+        let strategy = requested.or_else(|| Strategy::of(cluster)).unwrap_or(self.default_strategy);
+        if let Some((_, reason)) = self.unsupported.iter().find(|(unsupported, _)| *unsupported == strategy) {
+            let error = self.unsupported_error(strategy, reason);
+            let location = if requested.is_none() { cluster.dns_strategy.location } else { None };
+            return Report::failed(error.at(location));
         }
         let node_local = self.node_local;
         let mut diagnostics = remarks::remarks(cluster, strategy);
         if !diagnostics.has_errors() && !has_node_local && node_local.bypasses(strategy) {
             diagnostics.push(remarks::node_local(cluster, "custom"));
         }
-        let order = Order { name: self.title, cluster, strategy, has_node_local, node_local, language };
-        Report::from((self.print)(&order)).after(diagnostics)
+        let context = Context { name: self.title, cluster, strategy, has_node_local, node_local, language };
+        Report::from((self.generate)(&context)).after(diagnostics)
     }
 
-    fn refused(&self, strategy: Strategy, reason: &str) -> Diagnostic {
+    fn unsupported_error(&self, strategy: Strategy, reason: &str) -> Diagnostic {
         let message = say!("the strategy `{}` cannot work on {}: {}", strategy.word(), self.title, reason);
-        let fit =
-            Strategy::ALL.iter().copied().filter(|strategy| self.unfit.iter().all(|(unfit, _)| unfit != strategy));
-        let fit: Vec<String> = fit.map(|strategy| format!("--strategy {}", strategy.word())).collect();
-        Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(say!("take {}", either(&fit)))
+        let supported = Strategy::ALL
+            .iter()
+            .copied()
+            .filter(|strategy| self.unsupported.iter().all(|(unsupported, _)| unsupported != strategy));
+        let supported: Vec<String> = supported.map(|strategy| format!("--strategy {}", strategy.word())).collect();
+        Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(say!("take {}", either(&supported)))
     }
 }
 
@@ -130,37 +132,37 @@ impl NodeLocal {
     fn bypasses(self, strategy: Strategy) -> bool {
         match self {
             Self::Bypasses => true,
-            Self::AnswersHosts => strategy != Strategy::Hosts,
-            Self::AsksCoreDns(_) => false,
+            Self::ServesHosts => strategy != Strategy::Hosts,
+            Self::ForwardsToCoreDns(_) => false,
         }
     }
 }
 
-impl Order<'_> {
+impl Context<'_> {
     /// Returns the lines for the Corefile.
     fn snippet(&self) -> Result<Snippet, Diagnostics> {
         snippet(self.cluster, self.strategy, PORT)
     }
 
     /// Returns a localized comment with its placeholders filled in.
-    fn say(&self, said: Said, given: &[&str]) -> String {
-        said.with(self.language, given)
+    fn comment(&self, text: Said, args: &[&str]) -> String {
+        text.with(self.language, args)
     }
 
     /// Returns the first comment, which says what the output is for.
-    fn heading(&self, place: Said) -> String {
+    fn heading(&self, target: Said) -> String {
         let title = title(&self.cluster.release, self.language);
-        self.say(Said("{}, for {}", "{}，用于 {}"), &[&title, &self.say(place, &[self.name])])
+        self.comment(Said("{}, for {}", "{}，用于 {}"), &[&title, &self.comment(target, &[self.name])])
     }
 
     /// Returns the comment with the apply command.
-    fn apply(&self) -> String {
-        self.say(Said("Apply: {}", "部署：{}"), &[APPLY])
+    fn apply_comment(&self) -> String {
+        self.comment(Said("Apply: {}", "部署：{}"), &[APPLY])
     }
 
     /// Returns a ConfigMap key that is unique to the cluster.
-    fn key(&self, ending: &str) -> String {
-        format!("rmq-{}.{}.{ending}", self.cluster.release.namespace, self.cluster.release.name)
+    fn key(&self, extension: &str) -> String {
+        format!("rmq-{}.{}.{extension}", self.cluster.release.namespace, self.cluster.release.name)
     }
 
     /// Returns the `rmq` arguments that identify the cluster. `values.yaml` stands for the user's file.
@@ -181,7 +183,7 @@ pub struct Printed {
 
 impl Printed {
     /// Prepends comments to `body`.
-    fn under(comments: &[String], body: &str) -> Self {
+    fn with_comments(comments: &[String], body: &str) -> Self {
         Self { text: commented(comments) + body, beside: String::new() }
     }
 }

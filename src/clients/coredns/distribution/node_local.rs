@@ -1,47 +1,47 @@
 //! The additional configuration for `NodeLocal DNSCache`.
 
-use super::{NodeLocal, Order, stock};
+use super::{Context, NodeLocal, stock};
 use crate::clients::coredns::PORT;
-use crate::clients::coredns::snippet::{forwarding, zones};
+use crate::clients::coredns::snippet::{forwarding_block, zones};
 use crate::cluster::reach::Access;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Said;
 use crate::yaml::{Value, list, mapping};
 
-const NOTHING: Said = Said(
+const NO_CHANGE_NOTE: Said = Said(
     "NodeLocal DNSCache needs nothing more: here it asks CoreDNS for every name\n({}).",
     "NodeLocal DNSCache 无需另外配置：这里它会向 CoreDNS 查询所有名称\n（{}）。",
 );
-const ASK: Said = Said(
+const FORWARDING_NOTE: Said = Said(
     "NodeLocal DNSCache asks CoreDNS only for names in {}. This makes it ask for ours:",
     "NodeLocal DNSCache 只向 CoreDNS 查询 {} 中的名称。以下命令让它也查询这些名称：",
 );
-const PUT: Said = Said(
+const SERVER_BLOCK_NOTE: Said = Said(
     "It puts this server block there; the words in capitals become addresses in its Pods:",
     "它会加入以下 server block；其中的大写单词会在 Pod 中替换为地址：",
 );
 
-impl Order<'_> {
+impl Context<'_> {
     /// Returns instructions for the upstream `NodeLocal DNSCache` manifest, if the cluster uses the cache.
     pub(super) fn node_local(&self) -> Result<Vec<String>, Diagnostics> {
         if !self.has_node_local {
             return Ok(Vec::new());
         }
-        if let NodeLocal::AsksCoreDns(source) = self.node_local {
-            return Ok(vec![String::new(), self.say(NOTHING, &[source.text(self.language)])]);
+        if let NodeLocal::ForwardsToCoreDns(source) = self.node_local {
+            return Ok(vec![String::new(), self.comment(NO_CHANGE_NOTE, &[source.text(self.language)])]);
         }
         // NodeLocal DNSCache replaces these placeholders with its listen addresses and the address of CoreDNS.
-        let lines = forwarding(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
-        let mut comments = vec![String::new(), self.say(ASK, &[&self.cluster.cluster_domain])];
-        comments.extend(stock::edit(self, "node-local-dns", " --nodelocaldns"));
-        comments.push(self.say(PUT, &[]));
+        let lines = forwarding_block(self.cluster, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
+        let mut comments = vec![String::new(), self.comment(FORWARDING_NOTE, &[&self.cluster.cluster_domain])];
+        comments.extend(stock::edit_commands(self, "node-local-dns", " --nodelocaldns"));
+        comments.push(self.comment(SERVER_BLOCK_NOTE, &[]));
         comments.extend(lines.iter().map(|line| format!("  {line}")));
         Ok(comments)
     }
 }
 
 /// Returns the external zones setting that makes kubespray and `KubeKey` forward the names to `server`.
-pub(super) fn asked(cluster: &Access, server: &str, port: &str) -> Result<Value, Diagnostics> {
+pub(super) fn external_zones(cluster: &Access, server: &str, port: &str) -> Result<Value, Diagnostics> {
     let zones = list(zones(cluster)?.into_iter().map(|zone| Value::from(zone + port)));
     let servers = list([Value::from(server)]);
     Ok(list([mapping([("zones", zones), ("nameservers", servers), ("cache", Value::from(30_i64))])]))

@@ -1,7 +1,7 @@
 //! RKE2: values of its chart `rke2-coredns`, in a `HelmChartConfig`.
 
 use super::object::{config_map, document, lines, list, mapping, object};
-use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
+use super::{CORE_DNS, Context, Distribution, NodeLocal, Printed};
 use crate::clients::coredns::snippet::zones;
 use crate::clients::coredns::{Snippet, Strategy};
 use crate::diagnostic::Diagnostics;
@@ -11,62 +11,66 @@ use crate::yaml::Value;
 pub(super) const DISTRIBUTION: Distribution = Distribution {
     word: "rke2",
     title: "RKE2",
-    best: Strategy::Zone,
-    unfit: &[],
+    default_strategy: Strategy::Zone,
+    unsupported: &[],
     node_local: NodeLocal::Bypasses,
-    print,
+    generate,
 };
 
 /// The mount path of the extra server blocks, separate from the directory of the Corefile.
-const FOLDER: &str = "/etc/coredns-custom";
+const MOUNT_PATH: &str = "/etc/coredns-custom";
 
-const ADD: Said = Said(
+const MERGE_WITH_EXISTING: Said = Said(
     "There is one HelmChartConfig rke2-coredns. If you have one, put these values into it; then only the rest is applied.",
     "HelmChartConfig rke2-coredns 只有一个。如果已经存在，请把这些 values 合并进去，然后只部署其余部分。",
 );
-const WHOLE: Said = Said(
+const FULL_BLOCK_NOTE: Said = Said(
     "A list of values replaces that of the chart, so all of its server block stands here (chart of CoreDNS 1.45).",
     "values 中的列表会整体替换 chart 中的列表，因此这里是完整的 server block（CoreDNS chart 1.45）。",
 );
-const ASK: Said = Said(
+const FORWARDING_NOTE: Said = Said(
     "nodelocal.extraClusterDomains makes NodeLocal DNSCache ask CoreDNS for the names. RKE2 has it since July 2026\n\
      (v1.33.13, v1.35.7, v1.36.3); an older one ignores it, and its NodeLocal DNSCache cannot be told.",
     "nodelocal.extraClusterDomains 让 NodeLocal DNSCache 向 CoreDNS 查询这些名称。RKE2 从 2026 年 7 月起支持它\n\
      （v1.33.13、v1.35.7、v1.36.3）；更早的版本会忽略它，也无法让 NodeLocal DNSCache 解析这些名称。",
 );
 
-fn print(order: &Order<'_>) -> Result<Printed, Diagnostics> {
-    let mut comments = vec![order.heading(CORE_DNS), order.apply(), order.say(ADD, &[])];
+fn generate(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+    let mut comments =
+        vec![context.heading(CORE_DNS), context.apply_comment(), context.comment(MERGE_WITH_EXISTING, &[])];
     let mut values = Vec::new();
     let mut body = String::new();
-    match order.strategy {
+    match context.strategy {
         Strategy::Zone => {
-            values.extend(imports());
-            let zone = config_map("coredns-custom", &order.key("server"), lines(&order.snippet()?.lines));
+            values.extend(import_values());
+            let zone = config_map("coredns-custom", &context.key("server"), lines(&context.snippet()?.lines));
             body = "---\n".to_owned() + &document(zone);
         }
         Strategy::Hosts | Strategy::Rewrite => {
-            comments.push(order.say(WHOLE, &[]));
-            values.push(("servers", list([server(order)?])));
+            comments.push(context.comment(FULL_BLOCK_NOTE, &[]));
+            values.push(("servers", list([server_block(context)?])));
         }
     }
-    if order.has_node_local {
-        comments.extend([String::new(), order.say(ASK, &[])]);
-        let zones = zones(order.cluster)?.into_iter().map(Value::from);
+    if context.has_node_local {
+        comments.extend([String::new(), context.comment(FORWARDING_NOTE, &[])]);
+        let zones = zones(context.cluster)?.into_iter().map(Value::from);
         values.push(("nodelocal", mapping([("enabled", Value::Bool(true)), ("extraClusterDomains", list(zones))])));
     }
     let spec = mapping([("valuesContent", Value::from(document(mapping(values))))]);
     let config = object("helm.cattle.io/v1", "HelmChartConfig", ("kube-system", "rke2-coredns"), ("spec", spec));
-    Ok(Printed::under(&comments, &(document(config) + &body)))
+    Ok(Printed::with_comments(&comments, &(document(config) + &body)))
 }
 
 /// Returns the chart values that make the Corefile import server blocks from a ConfigMap.
-fn imports() -> [(&'static str, Value); 3] {
-    let import = mapping([("parameters", Value::from(format!("{FOLDER}/*.server")))]);
+fn import_values() -> [(&'static str, Value); 3] {
+    let import = mapping([("parameters", Value::from(format!("{MOUNT_PATH}/*.server")))]);
     let source = mapping([("name", Value::from("coredns-custom")), ("optional", Value::Bool(true))]);
     let volume = mapping([("name", Value::from("custom")), ("configMap", source)]);
-    let mount =
-        mapping([("name", Value::from("custom")), ("mountPath", Value::from(FOLDER)), ("readOnly", Value::Bool(true))]);
+    let mount = mapping([
+        ("name", Value::from("custom")),
+        ("mountPath", Value::from(MOUNT_PATH)),
+        ("readOnly", Value::Bool(true)),
+    ]);
     [
         ("extraConfig", mapping([("import", import)])),
         ("extraVolumes", list([volume])),
@@ -75,8 +79,8 @@ fn imports() -> [(&'static str, Value); 3] {
 }
 
 /// Returns the chart's default server block, with the strategy's plugins added.
-fn server(order: &Order<'_>) -> Result<Value, Diagnostics> {
-    let kubernetes = format!("{} in-addr.arpa ip6.arpa", order.cluster.cluster_domain);
+fn server_block(context: &Context<'_>) -> Result<Value, Diagnostics> {
+    let kubernetes = format!("{} in-addr.arpa ip6.arpa", context.cluster.cluster_domain);
     let plugin = |name: &str, parameters: &str, block: &str| {
         let fields = [("name", name), ("parameters", parameters), ("configBlock", block)];
         mapping(fields.into_iter().filter(|(_, text)| !text.is_empty()).map(|(key, text)| (key, Value::from(text))))
@@ -93,8 +97,8 @@ fn server(order: &Order<'_>) -> Result<Value, Diagnostics> {
         plugin("reload", "", ""),
         plugin("loadbalance", "", ""),
     ];
-    let Snippet { lines, .. } = order.snippet()?;
-    if order.strategy == Strategy::Hosts {
+    let Snippet { lines, .. } = context.snippet()?;
+    if context.strategy == Strategy::Hosts {
         let inside: Vec<&str> = lines.iter().filter_map(|line| line.strip_prefix("    ")).collect();
         plugins.push(plugin("hosts", "", &inside.join("\n")));
     } else {

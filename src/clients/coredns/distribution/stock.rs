@@ -1,7 +1,7 @@
 //! Distributions in which you edit the Corefile itself, and the Corefile that each of them installs.
 
 use super::object::{config_map, document};
-use super::{CORE_DNS, Distribution, NodeLocal, Order, Printed};
+use super::{CORE_DNS, Context, Distribution, NodeLocal, Printed};
 use crate::clients::coredns::merge::{Job, Places, merge};
 use crate::clients::coredns::{Strategy, commented};
 use crate::diagnostic::Diagnostics;
@@ -13,10 +13,10 @@ use crate::yaml::{Node, Value, mapping, write};
 pub(super) const KUBEADM: Distribution = Distribution {
     word: "kubeadm",
     title: "kubeadm",
-    best: Strategy::Hosts,
-    unfit: &[],
+    default_strategy: Strategy::Hosts,
+    unsupported: &[],
     node_local: NodeLocal::Bypasses,
-    print: |order| print(order, KUBEADM_COREFILE),
+    generate: |context| generate(context, KUBEADM_COREFILE),
 };
 
 /// sealos, which uses kubeadm.
@@ -26,23 +26,23 @@ pub(super) const SEALOS: Distribution = Distribution { word: "sealos", title: "s
 pub(super) const TKE: Distribution = Distribution {
     word: "tke",
     title: "TKE",
-    best: Strategy::Hosts,
-    unfit: &[],
-    node_local: NodeLocal::AsksCoreDns(Said(
+    default_strategy: Strategy::Hosts,
+    unsupported: &[],
+    node_local: NodeLocal::ForwardsToCoreDns(Said(
         "TKE documents it as a cache before CoreDNS, which is the place to configure",
         "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
-    print: |order| print(order, TKE_COREFILE),
+    generate: |context| generate(context, TKE_COREFILE),
 };
 
 /// Amazon EKS. The configuration of the `coredns` add-on contains the whole Corefile as one string.
 pub(super) const EKS: Distribution = Distribution {
     word: "eks",
     title: "EKS",
-    best: Strategy::Hosts,
-    unfit: &[],
+    default_strategy: Strategy::Hosts,
+    unsupported: &[],
     node_local: NodeLocal::Bypasses,
-    print: print_add_on,
+    generate: generate_add_on,
 };
 
 /// The default Corefile of kubeadm 1.33.
@@ -119,21 +119,21 @@ const EKS_COREFILE: &str = "\
 ";
 
 /// The placeholder for the cluster domain in the Corefiles above.
-const DOMAIN: &str = "CLUSTER_DOMAIN";
+const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";
 
 /// Returns a default Corefile with the names added, as `rmq coredns merge` would add them.
-fn corefile(order: &Order<'_>, stock: &str) -> Result<String, Diagnostics> {
-    let stock = stock.replace(DOMAIN, &order.cluster.cluster_domain);
-    let places = Places::whole(Sources::new().add(order.name, stock.as_str()));
-    let merged = merge(order.cluster, &stock, &places, Job::Put(order.strategy), None);
+fn corefile(context: &Context<'_>, stock: &str) -> Result<String, Diagnostics> {
+    let stock = stock.replace(DOMAIN_PLACEHOLDER, &context.cluster.cluster_domain);
+    let source_map = Places::whole(Sources::new().add(context.name, stock.as_str()));
+    let merged = merge(context.cluster, &stock, &source_map, Job::Put(context.strategy), None);
     merged.value.ok_or(merged.diagnostics)
 }
 
-const EDIT: Said = Said(
+const EDIT_NOTE: Said = Said(
     "Its Corefile is one key of ConfigMap kube-system/coredns, so what is there is edited:",
     "它的 Corefile 是 ConfigMap kube-system/coredns 的一个键，因此要修改现有的内容：",
 );
-const REPLACE: Said = Said(
+const REPLACE_NOTE: Said = Said(
     "Below stands the Corefile that {} installs, with the names in it. It takes the place of the one that is\n\
      there, and of all that others have written into it:\n  \
      kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
@@ -142,28 +142,28 @@ const REPLACE: Said = Said(
 );
 
 /// Returns the commands that edit the live Corefile, and the default Corefile with the names added.
-fn print(order: &Order<'_>, stock: &str) -> Result<Printed, Diagnostics> {
-    let mut comments = vec![order.heading(CORE_DNS), order.say(EDIT, &[])];
-    comments.extend(edit(order, "coredns", ""));
-    comments.push(order.say(REPLACE, &[order.name]));
-    comments.extend(order.node_local()?);
-    let object = config_map("coredns", "Corefile", corefile(order, stock)?.into());
-    Ok(Printed::under(&comments, &document(object)))
+fn generate(context: &Context<'_>, stock: &str) -> Result<Printed, Diagnostics> {
+    let mut comments = vec![context.heading(CORE_DNS), context.comment(EDIT_NOTE, &[])];
+    comments.extend(edit_commands(context, "coredns", ""));
+    comments.push(context.comment(REPLACE_NOTE, &[context.name]));
+    comments.extend(context.node_local()?);
+    let object = config_map("coredns", "Corefile", corefile(context, stock)?.into());
+    Ok(Printed::with_comments(&comments, &document(object)))
 }
 
 /// Returns the commands that edit the Corefile in a `ConfigMap`.
-pub(super) fn edit(order: &Order<'_>, config_map: &str, option: &str) -> [String; 2] {
-    let strategy = match (option, order.strategy) {
-        ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", order.strategy.word()),
+pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, option: &str) -> [String; 2] {
+    let strategy = match (option, context.strategy) {
+        ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.word()),
         _ => option.to_owned(),
     };
     [
         format!("  kubectl -n kube-system get configmap {config_map} -o yaml |"),
-        format!("    rmq coredns merge {}{strategy} - | kubectl replace -f -", order.arguments()),
+        format!("    rmq coredns merge {}{strategy} - | kubectl replace -f -", context.arguments()),
     ]
 }
 
-const ADD_ON: Said = Said(
+const ADD_ON_NOTE: Said = Said(
     "Apply, where CLUSTER is the EKS cluster:\n  \
      aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
      The configuration replaces the one that is there: aws eks describe-addon shows it as configurationValues.\n\
@@ -175,12 +175,12 @@ const ADD_ON: Said = Said(
 );
 
 /// Returns the configuration of the EKS add-on. JSON has no comments, so they are returned separately.
-fn print_add_on(order: &Order<'_>) -> Result<Printed, Diagnostics> {
-    let corefile = corefile(order, EKS_COREFILE)?;
-    let place = Said("the {} add-on coredns", "{} 插件（add-on）coredns");
-    let mut comments = vec![order.heading(place), order.say(ADD_ON, &[])];
-    comments.extend(edit(order, "coredns", ""));
-    comments.extend(order.node_local()?);
+fn generate_add_on(context: &Context<'_>) -> Result<Printed, Diagnostics> {
+    let corefile = corefile(context, EKS_COREFILE)?;
+    let target = Said("the {} add-on coredns", "{} 插件（add-on）coredns");
+    let mut comments = vec![context.heading(target), context.comment(ADD_ON_NOTE, &[])];
+    comments.extend(edit_commands(context, "coredns", ""));
+    comments.extend(context.node_local()?);
     let configuration = Node::generated(mapping([("corefile", Value::from(corefile))]));
     Ok(Printed { text: write::flow(&configuration) + "\n", beside: commented(&comments) })
 }

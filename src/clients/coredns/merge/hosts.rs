@@ -26,15 +26,15 @@ pub(super) struct Entry<'a> {
 }
 
 /// The message and help for a layout that the plugin parses differently than a reader would expect.
-pub(super) type Oddity = (&'static str, &'static str);
+pub(super) type LayoutError = (&'static str, &'static str);
 
-pub(super) const BRACE: Oddity = (
+pub(super) const MISPLACED_BRACE: LayoutError = (
     "CoreDNS reads this `hosts` otherwise than it looks: the block wants a line for each entry and for its `}`",
     "break the line, so that `{` ends the first one and `}` stands alone on the last",
 );
-const LINE_TOO_LATE: Oddity =
+const ENTRY_AFTER_FALLTHROUGH: LayoutError =
     ("CoreDNS takes no line behind `fallthrough` in `hosts`", "move `fallthrough` to the end of the block");
-const BEHIND: Oddity = ("CoreDNS takes nothing behind the `}` of `hosts`", "begin a new line there");
+const TOKEN_AFTER_BLOCK: LayoutError = ("CoreDNS takes nothing behind the `}` of `hosts`", "begin a new line there");
 
 const OPTIONS: [&str; 5] = ["ttl", "no_reverse", "reload", "fallthrough", "fallthrough_unsupported"];
 
@@ -44,46 +44,46 @@ impl<'a> Hosts<'a> {
     /// # Errors
     ///
     /// The span and description of a misleading layout.
-    pub(super) fn read(directive: &'a Directive) -> Result<Self, (Span, Oddity)> {
-        let mut words = directive.tokens.iter();
-        let Some(mut last) = words.next() else { return Ok(Self::default()) };
+    pub(super) fn read(directive: &'a Directive) -> Result<Self, (Span, LayoutError)> {
+        let mut tokens = directive.tokens.iter();
+        let Some(mut last) = tokens.next() else { return Ok(Self::default()) };
         let mut hosts = Self::default();
-        let mut words = words.peekable();
-        while let Some(word) = words.next_if(|word| word.text != "{" && word.line == last.line) {
+        let mut tokens = tokens.peekable();
+        while let Some(token) = tokens.next_if(|token| token.text != "{" && token.line == last.line) {
             match hosts.file {
-                None => hosts.file = Some(word),
-                Some(_) => hosts.zones.push(word),
+                None => hosts.file = Some(token),
+                Some(_) => hosts.zones.push(token),
             }
-            last = word;
+            last = token;
         }
-        let Some(open) = words.next() else { return Ok(hosts) };
+        let Some(open) = tokens.next() else { return Ok(hosts) };
         if open.text != "{" || open.line != last.line {
-            return Err((open.span, BRACE));
+            return Err((open.span, MISPLACED_BRACE));
         }
         let mut close = open;
-        for word in words {
-            match word.text.as_str() {
-                _ if close.text == "}" => return Err((word.span, BEHIND)),
-                "{" => return Err((word.span, BRACE)),
-                "}" if word.line == hosts.last_line().unwrap_or(0) => return Err((word.span, BRACE)),
-                "}" => close = word,
-                _ => hosts.take(word),
+        for token in tokens {
+            match token.text.as_str() {
+                _ if close.text == "}" => return Err((token.span, TOKEN_AFTER_BLOCK)),
+                "{" => return Err((token.span, MISPLACED_BRACE)),
+                "}" if token.line == hosts.last_line().unwrap_or(0) => return Err((token.span, MISPLACED_BRACE)),
+                "}" => close = token,
+                _ => hosts.push_token(token),
             }
         }
         hosts.braces = Some((open, close));
         let options = hosts.entries.iter().skip_while(|entry| entry.first.text != "fallthrough");
         let late = options.filter(|entry| !entry.is_option()).map(|entry| entry.first.span).next();
-        late.map_or(Ok(hosts), |late| Err((late, LINE_TOO_LATE)))
+        late.map_or(Ok(hosts), |late| Err((late, ENTRY_AFTER_FALLTHROUGH)))
     }
 
     fn last_line(&self) -> Option<usize> {
-        self.entries.last().map(|entry| entry.rest.last().map_or(entry.first.line, |word| word.line))
+        self.entries.last().map(|entry| entry.rest.last().map_or(entry.first.line, |token| token.line))
     }
 
-    fn take(&mut self, word: &'a Token) {
+    fn push_token(&mut self, token: &'a Token) {
         match self.entries.last_mut() {
-            Some(entry) if entry.first.line == word.line => entry.rest.push(word),
-            _ => self.entries.push(Entry { first: word, rest: Vec::new() }),
+            Some(entry) if entry.first.line == token.line => entry.rest.push(token),
+            _ => self.entries.push(Entry { first: token, rest: Vec::new() }),
         }
     }
 
@@ -93,7 +93,7 @@ impl<'a> Hosts<'a> {
     }
 
     /// Returns the first token of each line that the plugin ignores because it does not start with an IP address.
-    pub(super) fn dropped(&self) -> impl Iterator<Item = &Token> {
+    pub(super) fn ignored_lines(&self) -> impl Iterator<Item = &Token> {
         let lines = self.entries.iter().filter(|entry| !entry.is_option() && entry.address().is_none());
         lines.map(|entry| entry.first).filter(|first| !first.has_variable)
     }
@@ -110,18 +110,18 @@ impl Entry<'_> {
     }
 
     /// Returns the whitespace-separated fields of the line. A quoted token may contain several.
-    fn words(&self) -> impl Iterator<Item = (&str, Span)> {
+    fn fields(&self) -> impl Iterator<Item = (&str, Span)> {
         let tokens = std::iter::once(self.first).chain(self.rest.iter().copied());
-        tokens.flat_map(|token| token.text.split_whitespace().map(|word| (word, token.span)))
+        tokens.flat_map(|token| token.text.split_whitespace().map(|field| (field, token.span)))
     }
 
     fn address(&self) -> Option<IpAddr> {
-        self.words().next().and_then(|(word, _)| word.split('%').next()?.parse().ok())
+        self.fields().next().and_then(|(field, _)| field.split('%').next()?.parse().ok())
     }
 
     /// Returns the host names of the line. The plugin ignores a line that does not start with an IP address.
     fn names(&self) -> Vec<(String, IpAddr, Span)> {
         let Some(address) = self.address() else { return Vec::new() };
-        self.words().skip(1).map(|(word, span)| (super::qualified(word), address, span)).collect()
+        self.fields().skip(1).map(|(field, span)| (super::qualified(field), address, span)).collect()
     }
 }

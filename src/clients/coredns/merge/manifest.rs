@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::places::Places;
-use super::{absent, owner};
+use super::source_map::Places;
+use super::{not_found, owner};
 use crate::diagnostic::source::{SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::k8s::documents::{self, Document, Identity};
@@ -17,7 +17,8 @@ const NAME: &str = "coredns";
 
 /// Metadata that the API server sets, which would make a later `kubectl apply` of the file fail. Annotations are kept,
 /// because `kubectl replace` would otherwise remove them from the object.
-const OF_SERVER: [&str; 6] = ["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"];
+const SERVER_SET_FIELDS: [&str; 6] =
+    ["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"];
 
 /// The input Corefile: plain text, or a ConfigMap in a multi-document YAML file.
 #[derive(Clone, Debug)]
@@ -26,12 +27,12 @@ pub struct Live<'a> {
     pub corefile: String,
     /// Maps offsets in the Corefile to locations in the input.
     pub places: Places,
-    given: &'a str,
-    holder: Option<Holder<'a>>,
+    input: &'a str,
+    config_map: Option<ConfigMapSource<'a>>,
 }
 
 #[derive(Clone, Debug)]
-struct Holder<'a> {
+struct ConfigMapSource<'a> {
     document: Document<'a>,
     tree: Node,
     /// The path of the ConfigMap in the document.
@@ -43,12 +44,12 @@ struct Holder<'a> {
 /// # Diagnostics
 ///
 /// RMQ032 if the manifests have no Corefile or several; RMQ001 if they cannot be parsed.
-pub fn live(source: SourceId, given: &str) -> Result<Live<'_>, Diagnostics> {
-    if !is_manifest(source, given) {
-        return Ok(Live { corefile: given.to_owned(), places: Places::whole(source), given, holder: None });
+pub fn live(source: SourceId, input: &str) -> Result<Live<'_>, Diagnostics> {
+    if !is_manifest(source, input) {
+        return Ok(Live { corefile: input.to_owned(), places: Places::whole(source), input, config_map: None });
     }
-    let mut holders = Vec::new();
-    for document in documents::split(source, given)? {
+    let mut candidates = Vec::new();
+    for document in documents::split(source, input)? {
         let tree = document.read()?;
         for object in documents::objects(&tree) {
             if !object.identity.is_kind("", "ConfigMap") {
@@ -57,37 +58,41 @@ pub fn live(source: SourceId, given: &str) -> Result<Live<'_>, Diagnostics> {
             let Some(text) = object.node.get("data").and_then(|data| data.get(KEY)) else { continue };
             let Some(corefile) = text.as_str() else { continue };
             let span = text.location.map_or(Span::new(0, 0), |location| location.span);
-            let places = Places::string(source, given, span, corefile);
-            let holder = Some(Holder { document, tree: tree.clone(), path: object.path });
-            holders.push((object.identity, Live { corefile: corefile.to_owned(), places, given, holder }));
+            let places = Places::string(source, input, span, corefile);
+            let config_map = Some(ConfigMapSource { document, tree: tree.clone(), path: object.path });
+            candidates.push((object.identity, Live { corefile: corefile.to_owned(), places, input, config_map }));
         }
     }
-    if holders.is_empty() { Err(absent::in_stream(source, given)?.into()) } else { chosen(holders) }
+    if candidates.is_empty() {
+        Err(not_found::manifests_error(source, input)?.into())
+    } else {
+        select_corefile(candidates)
+    }
 }
 
 /// Returns true if a document parses as a Kubernetes object, or a line starts with `apiVersion:` or `kind:`.
-fn is_manifest(source: SourceId, given: &str) -> bool {
+fn is_manifest(source: SourceId, input: &str) -> bool {
     let keys = ["apiVersion:", "kind:", "\"apiVersion\"", "\"kind\"", "items:"];
-    if !given.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{')) {
+    if !input.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{')) {
         return false;
     }
-    let documents = documents::split(source, given).unwrap_or_default();
+    let documents = documents::split(source, input).unwrap_or_default();
     let is_object =
         |node: &Node| node.get("kind").is_some() || node.get("apiVersion").is_some() || node.get("items").is_some();
     // A malformed manifest must not be mistaken for a Corefile.
-    let starts_so = || given.lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
-    documents.iter().any(|document| document.read().is_ok_and(|node| is_object(&node))) || starts_so()
+    let has_manifest_key = || input.lines().any(|line| line.starts_with("apiVersion:") || line.starts_with("kind:"));
+    documents.iter().any(|document| document.read().is_ok_and(|node| is_object(&node))) || has_manifest_key()
 }
 
-fn chosen(mut holders: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostics> {
-    let is_usual = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
-    if holders.iter().filter(|(identity, _)| is_usual(identity)).count() == 1 {
-        holders.retain(|(identity, _)| is_usual(identity));
+fn select_corefile(mut candidates: Vec<(Identity, Live<'_>)>) -> Result<Live<'_>, Diagnostics> {
+    let is_default = |identity: &Identity| identity.name == NAME && identity.namespace.as_deref() == Some(NAMESPACE);
+    if candidates.iter().filter(|(identity, _)| is_default(identity)).count() == 1 {
+        candidates.retain(|(identity, _)| is_default(identity));
     }
-    let names: Vec<String> = holders.iter().map(|(identity, _)| identity.to_string()).collect();
-    let message = say!("there are {} Corefiles: {}", names.len(), absent::list(&names));
+    let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
+    let message = say!("there are {} Corefiles: {}", names.len(), not_found::list(&names));
     let several = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
-    match (holders.pop(), names.as_slice()) {
+    match (candidates.pop(), names.as_slice()) {
         (Some((_, live)), [_]) => Ok(live),
         (Some((_, last)), _) => Err(last.places.at(Span::new(0, 0), several).into()),
         (None, _) => Err(several.into()),
@@ -106,32 +111,32 @@ impl Live<'_> {
     ///
     /// RMQ032 if the Corefile cannot be edited in place.
     pub fn with(&self, corefile: &str) -> Result<String, Diagnostics> {
-        let Some(Holder { document, tree, path }) = &self.holder else { return Ok(corefile.to_owned()) };
+        let Some(ConfigMapSource { document, tree, path }) = &self.config_map else { return Ok(corefile.to_owned()) };
         let metadata = path.clone().key("metadata");
-        let of_server = OF_SERVER.iter().map(|field| metadata.clone().key(*field));
-        let is_there = |field: &FieldPath| tree.at(field).is_some_and(|field| field.value != Value::Null);
-        let mut changes: Vec<Change> = of_server.filter(is_there).map(Change::Remove).collect();
+        let server_set = SERVER_SET_FIELDS.iter().map(|field| metadata.clone().key(*field));
+        let is_set = |field: &FieldPath| tree.at(field).is_some_and(|field| field.value != Value::Null);
+        let mut changes: Vec<Change> = server_set.filter(is_set).map(Change::Remove).collect();
         if corefile != self.corefile {
             let value = Node::generated(Value::from(corefile));
             changes.push(Change::Set(path.clone().key("data").key(KEY), value));
         }
-        let written = documents::rewrite(document, tree, &changes).map_err(|why| unwritten(document, &why))?;
-        if let Some(why) = written.anew {
-            return Err(unwritten(document, &why));
+        let written = documents::rewrite(document, tree, &changes).map_err(|reason| edit_error(document, &reason))?;
+        if let Some(reason) = written.anew {
+            return Err(edit_error(document, &reason));
         }
-        Ok(edit::apply(self.given, &written.into_edits()))
+        Ok(edit::apply(self.input, &written.into_edits()))
     }
 
     /// Returns a warning if another controller or tool would revert changes to the ConfigMap.
     pub fn managed(&self) -> Option<Diagnostic> {
-        let Holder { tree, path, .. } = self.holder.as_ref()?;
-        owner::look(tree.at(path)?)
+        let ConfigMapSource { tree, path, .. } = self.config_map.as_ref()?;
+        owner::check(tree.at(path)?)
     }
 }
 
 /// Returns the error for a failed in-place edit. Only the Corefile may change, so the document is never reserialized.
-fn unwritten(document: &Document<'_>, why: &dyn fmt::Display) -> Diagnostics {
-    let message = say!("the Corefile cannot be changed where it stands: {}", why);
+fn edit_error(document: &Document<'_>, reason: &dyn fmt::Display) -> Diagnostics {
+    let message = say!("the Corefile cannot be changed where it stands: {}", reason);
     let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";
     Diagnostic::error(code::NO_COREFILE, message).at(document.location()).help(help).into()
 }

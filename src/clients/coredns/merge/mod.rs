@@ -3,23 +3,23 @@
 //! **Invariant:** no byte outside the managed block changes. Every merge result is parsed again, to verify that CoreDNS
 //! reads the new lines as intended and everything else as before.
 
-mod absent;
 mod conflicts;
 mod hosts;
 mod into_block;
 mod into_hosts;
 mod manifest;
+mod not_found;
 mod owner;
-mod places;
-mod proof;
 mod shadow;
-mod stretch;
+mod source_map;
+mod splice;
 mod target;
+mod verify;
 
 use std::ops::Range;
 
 pub use manifest::{Live, live};
-pub use places::Places;
+pub use source_map::Places;
 
 use super::corefile::{Corefile, Fault, ServerBlock, Token, attached_brace, qualified as with_dot};
 use super::{PORT, Record, Strategy, plugins, records};
@@ -27,8 +27,8 @@ use crate::clients::managed_block::{self, Markers};
 use crate::cluster::reach::Access;
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Report, code, say};
-use proof::Wanted;
-use target::AskedBlock;
+use target::TargetBlock;
+use verify::Expected;
 
 /// The operation on a cluster's managed block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,13 +42,13 @@ pub enum Job {
 }
 
 /// The codes that result from input that is not a Corefile at all.
-const UNREAD: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
+const PARSE_ERROR_CODES: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
 
 /// The maximum number of unknown plugins and options to report.
-const MOST_WORDS: usize = 20;
+const MAX_UNKNOWN_NAMES: usize = 20;
 
 /// The size limit of a ConfigMap.
-const MOST_BYTES: usize = 1 << 20;
+const MAX_COREFILE_BYTES: usize = 1 << 20;
 
 /// Returns the Corefile with a cluster's managed block added, updated or removed.
 ///
@@ -56,87 +56,88 @@ const MOST_BYTES: usize = 1 << 20;
 ///
 /// RMQ023 if it exceeds the size of a ConfigMap, RMQ029 if the cluster advertises no names, RMQ031 if CoreDNS cannot
 /// load the Corefile, RMQ032 if the text is not a Corefile, RMQ033 to RMQ038 if the merge would break something.
-pub fn merge(cluster: &Access, text: &str, places: &Places, job: Job, port: Option<u16>) -> Report<String> {
-    let mut found = Diagnostics::new();
-    let merged = merged(cluster, text, places, job, port, &mut found);
-    let merged = merged.and_then(|text| if text.len() > MOST_BYTES { Err(too_large(places)) } else { Ok(text) });
-    let brace = (text.len() <= MOST_BYTES).then(|| attached_brace(text)).flatten();
+pub fn merge(cluster: &Access, text: &str, source_map: &Places, job: Job, port: Option<u16>) -> Report<String> {
+    let mut diagnostics = Diagnostics::new();
+    let merged = try_merge(cluster, text, source_map, job, port, &mut diagnostics);
+    let merged = merged
+        .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
+    let brace = (text.len() <= MAX_COREFILE_BYTES).then(|| attached_brace(text)).flatten();
     if let Some(Fault { span, message, help, .. }) = brace.clone().filter(|_| merged.is_ok()) {
-        found.push(places.at(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
+        diagnostics.push(source_map.at(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
     }
     let merged = merged.map_err(|errors| {
-        let is_unread = |error: &Diagnostic| UNREAD.contains(&error.code);
-        let stranger = errors.iter().all(is_unread).then(|| absent::in_text(text, places)).flatten();
+        let is_parse_error = |error: &Diagnostic| PARSE_ERROR_CODES.contains(&error.code);
+        let wrong_input = errors.iter().all(is_parse_error).then(|| not_found::text_error(text, source_map)).flatten();
         // The misread block makes every other error misleading.
-        stranger.map(Into::into).or_else(|| Some(unread(places, brace?))).unwrap_or(errors)
+        wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, brace?))).unwrap_or(errors)
     });
-    Report::from(merged).after(found).sound()
+    Report::from(merged).after(diagnostics).sound()
 }
 
-fn merged(
+fn try_merge(
     cluster: &Access,
     text: &str,
-    places: &Places,
+    source_map: &Places,
     job: Job,
     port: Option<u16>,
-    found: &mut Diagnostics,
+    diagnostics: &mut Diagnostics,
 ) -> Result<String, Diagnostics> {
-    if text.len() > MOST_BYTES {
-        return Err(too_large(places));
+    if text.len() > MAX_COREFILE_BYTES {
+        return Err(too_large_error(source_map));
     }
-    read(text, places)?;
+    parse(text, source_map)?;
     let markers = Markers::of(&cluster.release);
-    let old = stretch::find(text, &markers).map_err(|span| broken(places, span))?;
+    let old = splice::find(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
     let without = managed_block::without(text, old.clone());
-    let places = &places.without(old.clone());
+    let source_map = &source_map.without(old.clone());
     if job == Job::Remove {
         if old.is_none() {
-            found.push(markers.nothing_to_take_out());
+            diagnostics.push(markers.nothing_to_take_out());
         }
         return Ok(without);
     }
-    let corefile = read(&without, places)?;
+    let corefile = parse(&without, source_map)?;
     let records = records(cluster)?;
     let names: Vec<String> = records.iter().map(|record| qualified(&record.name)).collect();
-    let base = Base {
+    let context = MergeContext {
         cluster,
         corefile: &corefile,
         text: &without,
-        places,
+        source_map,
         records: &records,
-        target: target::find(&corefile, places, &names, port)?,
+        target: target::find(&corefile, source_map, &names, port)?,
         line_end: managed_block::line_end(text),
         markers: &markers,
     };
-    found.extend(unknown(&corefile, places));
-    found.extend(conflicts::check(base.target.block, places, &records));
-    found.extend(managed(&base).into_iter().collect());
+    diagnostics.extend(check_plugins(&corefile, source_map));
+    diagnostics.extend(conflicts::check(context.target.block, source_map, &records));
+    diagnostics.extend(check_k3s(&context).into_iter().collect());
     let plan = match job {
-        Job::Put(Strategy::Hosts) => into_hosts::plan(&base, found)?,
-        Job::Put(Strategy::Zone) => into_block::zone(&base, found)?,
-        Job::Put(Strategy::Rewrite) => into_block::rewrite(&base)?,
-        Job::AskCoreDns | Job::Remove => into_block::forward(&base, found)?,
+        Job::Put(Strategy::Hosts) => into_hosts::plan(&context, diagnostics)?,
+        Job::Put(Strategy::Zone) => into_block::zone(&context, diagnostics)?,
+        Job::Put(Strategy::Rewrite) => into_block::rewrite(&context)?,
+        Job::AskCoreDns | Job::Remove => into_block::forward(&context, diagnostics)?,
     };
-    let kept = old.map(|old| old.start);
-    if let Some(owner) = stretch::owner(&without, plan.at) {
-        return Err(owned(&base, owner));
+    let previous_offset = old.map(|old| old.start);
+    if let Some(owner) = splice::owner(&without, plan.at) {
+        return Err(other_cluster_error(&context, owner));
     }
-    plan.made(&base, kept).ok_or_else(|| not_read_back(&base))
+    plan.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
 }
 
 /// The inputs of a merge. `corefile` and `text` exclude the cluster's managed block.
-struct Base<'a> {
+struct MergeContext<'a> {
     cluster: &'a Access,
     corefile: &'a Corefile,
     text: &'a str,
-    places: &'a Places,
+    source_map: &'a Places,
     records: &'a [Record],
-    target: AskedBlock<'a>,
+    target: TargetBlock<'a>,
     line_end: &'a str,
     markers: &'a Markers,
 }
 
-impl Base<'_> {
+impl MergeContext<'_> {
     /// Returns the port of the target server block.
     fn port(&self) -> u16 {
         self.target.port.parse().unwrap_or(PORT)
@@ -144,26 +145,27 @@ impl Base<'_> {
 }
 
 /// The lines to insert, their offset, and the expected result.
-struct Plan<'a> {
+struct Insertion<'a> {
     lines: String,
     at: usize,
-    wanted: Wanted<'a>,
+    expected: Expected<'a>,
 }
 
-impl Plan<'_> {
+impl Insertion<'_> {
     /// Inserts the lines at their previous offset if they are valid there, or else at the planned offset.
-    fn made(&self, base: &Base<'_>, kept: Option<usize>) -> Option<String> {
-        let places = kept.into_iter().chain([self.at]).filter(|at| stretch::owner(base.text, *at).is_none());
-        let mut made = places.filter_map(|at| stretch::put(base.text, at, &self.lines, base.line_end));
-        made.find_map(|(text, ours)| self.is_sound(base, &text, &ours).then_some(text))
+    fn apply(&self, context: &MergeContext<'_>, previous_offset: Option<usize>) -> Option<String> {
+        let offsets =
+            previous_offset.into_iter().chain([self.at]).filter(|at| splice::owner(context.text, *at).is_none());
+        let mut candidates = offsets.filter_map(|at| splice::insert(context.text, at, &self.lines, context.line_end));
+        candidates.find_map(|(text, inserted)| self.is_valid(context, &text, &inserted).then_some(text))
     }
 
-    fn is_sound(&self, base: &Base<'_>, text: &str, ours: &Range<usize>) -> bool {
-        let can_be_taken_out = || {
-            stretch::find(text, base.markers)
-                .is_ok_and(|old| old.is_some() && managed_block::without(text, old) == base.text)
+    fn is_valid(&self, context: &MergeContext<'_>, text: &str, inserted: &Range<usize>) -> bool {
+        let is_removable = || {
+            splice::find(text, context.markers)
+                .is_ok_and(|old| old.is_some() && managed_block::without(text, old) == context.text)
         };
-        proof::holds(base.corefile, text, ours, &self.wanted) && can_be_taken_out()
+        verify::is_as_expected(context.corefile, text, inserted, &self.expected) && is_removable()
     }
 }
 
@@ -173,27 +175,27 @@ fn qualified(name: &str) -> String {
 }
 
 /// Returns a name without the trailing dot, for diagnostics.
-fn shown(name: &str) -> &str {
+fn display_name(name: &str) -> &str {
     name.strip_suffix('.').filter(|name| !name.is_empty()).unwrap_or(name)
 }
 
 /// Parses a Corefile, and rejects a directive whose name no plugin could have.
-fn read(text: &str, places: &Places) -> Result<Corefile, Diagnostics> {
-    let corefile = Corefile::parse(text).map_err(|fault| unread(places, fault))?;
-    if let Some(fault) = corefile.blocks.iter().find_map(ServerBlock::comment) {
-        return Err(unread(places, fault));
+fn parse(text: &str, source_map: &Places) -> Result<Corefile, Diagnostics> {
+    let corefile = Corefile::parse(text).map_err(|error| syntax_error(source_map, error))?;
+    if let Some(error) = corefile.blocks.iter().find_map(ServerBlock::slash_comment_error) {
+        return Err(syntax_error(source_map, error));
     }
     let mut directives = corefile.blocks.iter().flat_map(|block| &block.directives);
     match directives.find(|directive| !directive.is_plugin()).and_then(|directive| directive.tokens.first()) {
-        Some(word) => Err(no_plugin(places, word)),
+        Some(token) => Err(invalid_plugin_error(source_map, token)),
         None => Ok(corefile),
     }
 }
 
 /// Reports unknown plugins and options. CoreDNS fails to start with them, unless it is a custom build.
-fn unknown(corefile: &Corefile, places: &Places) -> Diagnostics {
+fn check_plugins(corefile: &Corefile, source_map: &Places) -> Diagnostics {
     let directives = corefile.blocks.iter().flat_map(|block| &block.directives);
-    let found = directives.flat_map(|directive| {
+    let findings = directives.flat_map(|directive| {
         let first = directive.tokens.first().filter(|first| first.text == directive.name);
         let first = first.and_then(|first| Some((first, plugins::plugin(&first.text)?)));
         let options = directive.options().filter(|option| !option.has_variable);
@@ -201,65 +203,70 @@ fn unknown(corefile: &Corefile, places: &Places) -> Diagnostics {
             .into_iter()
             .chain(options.filter_map(|option| Some((option, plugins::option(&directive.name, &option.text)?))))
     });
-    found.take(MOST_WORDS).map(|(word, finding)| places.at(word.span, finding)).collect()
+    findings.take(MAX_UNKNOWN_NAMES).map(|(token, finding)| source_map.at(token.span, finding)).collect()
 }
 
-fn unread(places: &Places, fault: Fault) -> Diagnostics {
-    if fault.is_of_variable {
-        return unseen_key(places, fault.span);
+fn syntax_error(source_map: &Places, error: Fault) -> Diagnostics {
+    if error.is_of_variable {
+        return variable_key_error(source_map, error.span);
     }
-    places.error(fault.span, code::COREFILE_SYNTAX, fault.message, &fault.help)
+    source_map.error(error.span, code::COREFILE_SYNTAX, error.message, &error.help)
 }
 
-fn unseen_key(places: &Places, span: Span) -> Diagnostics {
+fn variable_key_error(source_map: &Places, span: Span) -> Diagnostics {
     let message = "a variable of the environment decides what this server block answers";
-    places.error(span, code::COREFILE_UNSEEN, message, "write the zone and the port in its place")
+    source_map.error(span, code::COREFILE_UNSEEN, message, "write the zone and the port in its place")
 }
 
-fn no_plugin(places: &Places, word: &Token) -> Diagnostics {
-    let message = say!("expected the name of a plugin, found `{}`", word.text);
-    let help = if word.text.starts_with("//") {
+fn invalid_plugin_error(source_map: &Places, token: &Token) -> Diagnostics {
+    let message = say!("expected the name of a plugin, found `{}`", token.text);
+    let help = if token.text.starts_with("//") {
         "`//` begins no comment in a Corefile: use `#`"
     } else {
         "begin each line of a server block with the name of a plugin"
     };
-    places.error(word.span, code::COREFILE_SYNTAX, message, help)
+    source_map.error(token.span, code::COREFILE_SYNTAX, message, help)
 }
 
-fn too_large(places: &Places) -> Diagnostics {
+fn too_large_error(source_map: &Places) -> Diagnostics {
     let message = "the Corefile is larger than the 1 MiB that Kubernetes takes in a ConfigMap";
-    places.error(Span::new(0, 0), code::CONFIG_TOO_LARGE, message, "give the Corefile alone, without what is not read")
+    source_map.error(
+        Span::new(0, 0),
+        code::CONFIG_TOO_LARGE,
+        message,
+        "give the Corefile alone, without what is not read",
+    )
 }
 
-fn broken(places: &Places, span: Span) -> Diagnostics {
+fn broken_marker_error(source_map: &Places, span: Span) -> Diagnostics {
     let message = "this marker of the cluster has no partner, or stands twice";
     let help = "take out both markers and what is left between them, then merge again";
-    places.error(span, code::BROKEN_MARKERS, message, help)
+    source_map.error(span, code::BROKEN_MARKERS, message, help)
 }
 
 /// The hosts file that identifies the Corefile of k3s.
 const K3S_HOSTS: &str = "/etc/coredns/NodeHosts";
 
 /// Warns about the Corefile of k3s, which k3s regenerates.
-fn managed(base: &Base<'_>) -> Option<Diagnostic> {
-    let mut words = base.target.block.directives_of("hosts").flat_map(|hosts| &hosts.tokens);
-    let file = words.find(|token| token.text == K3S_HOSTS)?;
+fn check_k3s(context: &MergeContext<'_>) -> Option<Diagnostic> {
+    let mut tokens = context.target.block.directives_of("hosts").flat_map(|hosts| &hosts.tokens);
+    let file = tokens.find(|token| token.text == K3S_HOSTS)?;
     let message = "this is the Corefile of k3s, which writes it anew whenever a server starts: the lines are lost then";
     let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
     let help = "put the names into the ConfigMap coredns-custom: `rmq coredns custom --distribution k3s`";
-    Some(base.places.at(file.span, warning.help(help)))
+    Some(context.source_map.at(file.span, warning.help(help)))
 }
 
-fn owned(base: &Base<'_>, owner: &str) -> Diagnostics {
+fn other_cluster_error(context: &MergeContext<'_>, owner: &str) -> Diagnostics {
     let owner = owner.rsplit(' ').next().unwrap_or_default();
     let message = say!("the block that would take the names belongs to the marked lines of {}", owner);
     let help =
         "merge that cluster with `--strategy hosts` first, which leaves room for others, or use another strategy";
-    base.places.error(base.target.span(), code::STRATEGY_UNFIT, message, help)
+    context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help)
 }
 
-fn not_read_back(base: &Base<'_>) -> Diagnostics {
+fn verification_error(context: &MergeContext<'_>) -> Diagnostics {
     let message = "CoreDNS would not read the merged Corefile as it must";
     let help = "put the server block into the usual form, one directive on each line, or report this";
-    base.places.error(base.target.span(), code::STRATEGY_UNFIT, message, help)
+    context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help)
 }

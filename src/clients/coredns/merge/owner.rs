@@ -5,7 +5,7 @@
 use crate::diagnostic::{Diagnostic, code, say};
 use crate::yaml::Node;
 
-const GIT: &str = "commit the printed ConfigMap to the repository from which it comes";
+const GITOPS_HELP: &str = "commit the printed ConfigMap to the repository from which it comes";
 
 /// Each row has a label or annotation, a prefix of its value, the managing tool, and how to make a change persist.
 const OWNERS: [(&str, &str, &str, &str); 7] = [
@@ -34,14 +34,14 @@ const OWNERS: [(&str, &str, &str, &str); 7] = [
         "the DNS operator of OpenShift",
         "use `external.advertise: address`, which needs no names",
     ),
-    ("argocd.argoproj.io/tracking-id", "", "Argo CD", GIT),
-    ("kustomize.toolkit.fluxcd.io/name", "", "Flux", GIT),
+    ("argocd.argoproj.io/tracking-id", "", "Argo CD", GITOPS_HELP),
+    ("kustomize.toolkit.fluxcd.io/name", "", "Flux", GITOPS_HELP),
 ];
 
 /// Warns if another tool would revert changes to the object.
-pub(super) fn look(object: &Node) -> Option<Diagnostic> {
+pub(super) fn check(object: &Node) -> Option<Diagnostic> {
     let metadata = object.get("metadata")?;
-    let value = |key: &str| ["labels", "annotations"].iter().find_map(|part| metadata.get(part)?.get(key));
+    let value = |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
     OWNERS.iter().find_map(|(key, start, owner, help)| {
         let value = value(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(start)))?;
         let message = say!("{} restores this ConfigMap, and the names are lost then", owner);

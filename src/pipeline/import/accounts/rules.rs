@@ -3,21 +3,21 @@
 //! The rule for `*` therefore gets only the actions that the old cluster allows on every resource. If the default
 //! permission was wider, each imported topic or consumer group gets a rule of its own.
 
-use super::rights::{Access, Actions, BOTH, PUB, Rights, SUB};
+use super::permissions::{Access, Actions, BOTH, PUB, Permissions, SUB};
 use crate::pipeline::import::reasons::Reason;
-use crate::pipeline::import::remarks::{Remarks, first_word};
+use crate::pipeline::import::warnings::{Warnings, first_word};
 use crate::values::Permission;
 use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 
 /// How many bytes the added rules may take in the brokers' ConfigMap, which is limited to 1 MiB. This also keeps the
 /// output from growing with accounts times topics.
-const ADDED_BYTES: usize = 128 << 10;
+const MAX_ADDED_BYTES: usize = 128 << 10;
 /// The bytes of a rule in that ConfigMap, without the name.
 const RULE_BYTES: usize = 16;
 
 /// The resource type that a rule applies to: topics or consumer groups.
-struct Kind<'a> {
+struct ResourceKind<'a> {
     field: &'static str,
     old_field: &'static str,
     /// The actions that RocketMQ checks for this kind.
@@ -28,7 +28,7 @@ struct Kind<'a> {
 }
 
 pub(super) struct Rules<'a> {
-    kinds: [Kind<'a>; 2],
+    kinds: [ResourceKind<'a>; 2],
     bytes_left: usize,
 }
 
@@ -36,18 +36,19 @@ impl<'a> Rules<'a> {
     pub(super) fn new([topics, groups]: [Vec<&'a str>; 2]) -> Self {
         let kind = |field, old_field, checked, imported: Vec<&'a str>| {
             let bytes = imported.iter().map(|name| name.len() + RULE_BYTES).sum();
-            Kind { field, old_field, checked, imported, bytes }
+            ResourceKind { field, old_field, checked, imported, bytes }
         };
         let kinds = [kind("topic", "topicPerms", BOTH, topics), kind("group", "groupPerms", SUB, groups)];
-        Self { kinds, bytes_left: ADDED_BYTES }
+        Self { kinds, bytes_left: MAX_ADDED_BYTES }
     }
 
     /// Returns the rules of an account.
-    pub(super) fn of(&mut self, account: &str, rights: &Rights, remarks: &mut Remarks) -> Vec<Value> {
-        let both = || self.kinds.iter().zip([&rights.topics, &rights.groups]);
-        let mut rules: Vec<Value> = both().filter_map(|(kind, access)| kind.rule("*", access.everywhere())).collect();
+    pub(super) fn convert(&mut self, account: &str, permissions: &Permissions, warnings: &mut Warnings) -> Vec<Value> {
+        let both = || self.kinds.iter().zip([&permissions.topics, &permissions.groups]);
+        let mut rules: Vec<Value> =
+            both().filter_map(|(kind, access)| kind.rule("*", access.allowed_everywhere())).collect();
         for (kind, access) in both() {
-            rules.extend(kind.named(account, access, remarks));
+            rules.extend(kind.named_rules(account, access, warnings));
             let is_restriction = |(_, actions): &(&String, &Actions)| kind.exceeds(access.default, **actions);
             let mut restrictions = access.named.iter().filter(is_restriction).peekable();
             let mut reason = Reason::DefaultReduced;
@@ -58,21 +59,21 @@ impl<'a> Rules<'a> {
                 rules.extend(unnamed.filter_map(|name| kind.rule(name, access.default)));
             }
             for (name, actions) in restrictions {
-                remarks.add_with(reason, account, &kind.old_rule(name, *actions));
+                warnings.add_with(reason, account, &kind.old_rule(name, *actions));
             }
         }
         rules
     }
 }
 
-impl Kind<'_> {
-    fn named(&self, account: &str, access: &Access, remarks: &mut Remarks) -> Vec<Value> {
-        let (everywhere, mut rules) = (access.everywhere(), Vec::new());
+impl ResourceKind<'_> {
+    fn named_rules(&self, account: &str, access: &Access, warnings: &mut Warnings) -> Vec<Value> {
+        let (everywhere, mut rules) = (access.allowed_everywhere(), Vec::new());
         for (name, actions) in &access.named {
             if !name.is_empty() && format::RESOURCE.accepts(name) {
                 rules.extend(self.rule(name, *actions));
             } else if self.exceeds(*actions, everywhere) {
-                remarks.add_with(Reason::RuleName, account, &self.old_rule(name, *actions));
+                warnings.add_with(Reason::RuleName, account, &self.old_rule(name, *actions));
             }
         }
         rules
@@ -93,12 +94,12 @@ impl Kind<'_> {
     }
 
     fn old_rule(&self, name: &str, actions: Actions) -> String {
-        let word = match actions {
+        let permission = match actions {
             BOTH => "PUB|SUB",
             PUB => "PUB",
             SUB => "SUB",
             _ => "DENY",
         };
-        format!("{}: {}={word}", self.old_field, first_word(name))
+        format!("{}: {}={permission}", self.old_field, first_word(name))
     }
 }

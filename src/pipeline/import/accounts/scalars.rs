@@ -1,23 +1,23 @@
 //! Scalars of an ACL file that need care: those that RocketMQ may convert, and those that a message shows.
 
-use crate::pipeline::import::item::{Item, Shape};
+use crate::pipeline::import::item::{Content, Item};
 use crate::yaml;
 
 /// Returns true if some RocketMQ versions may read a scalar as a different text.
 ///
-/// Up to 5.1.0, RocketMQ lets `SnakeYAML` resolve each unquoted scalar by the rules of YAML 1.1, and converts the result
-/// back to a string: `01234567` becomes `342391`. From 5.1.1, it keeps the text. The number patterns differ between
-/// `SnakeYAML` versions, so this accepts all of them.
-pub(super) fn is_retyped(item: &Item) -> bool {
-    let Shape::Plain(text) = &item.shape else { return false };
+/// Up to 5.1.0, RocketMQ lets `SnakeYAML` resolve each unquoted scalar by the rules of YAML 1.1, and converts the
+/// result back to a string: `01234567` becomes `342391`. From 5.1.1, it keeps the text. The number patterns differ
+/// between `SnakeYAML` versions, so this accepts all of them.
+pub(super) fn is_implicitly_typed(item: &Item) -> bool {
+    let Content::Plain(text) = &item.content else { return false };
     let digits = text.strip_prefix('-').unwrap_or(text);
     let is_decimal = text == "0" || !digits.starts_with('0') && consists_of(digits, "0123456789");
-    let is_flag = text.len() > 1 && yaml::flag(text).is_some() && !matches!(text.as_str(), "true" | "false");
-    !is_decimal && (is_flag || is_number(text) || is_date(text))
+    let is_bool = text.len() > 1 && yaml::flag(text).is_some() && !matches!(text.as_str(), "true" | "false");
+    !is_decimal && (is_bool || is_number(text) || is_date(text))
 }
 
-fn consists_of(text: &str, letters: &str) -> bool {
-    !text.is_empty() && text.chars().all(|letter| letters.contains(letter))
+fn consists_of(text: &str, chars: &str) -> bool {
+    !text.is_empty() && text.chars().all(|ch| chars.contains(ch))
 }
 
 fn is_number(text: &str) -> bool {
@@ -47,5 +47,5 @@ pub(super) fn address(item: &Item) -> String {
         let is_ipv6 = consists_of(text, "0123456789abcdefABCDEF:*,-{}/ ") && text.matches(':').count() >= 2;
         *text == "*" || is_ipv4 || is_ipv6
     };
-    item.text().filter(is_pattern).map_or_else(|| item.place.to_string(), str::to_owned)
+    item.text().filter(is_pattern).map_or_else(|| item.location.to_string(), str::to_owned)
 }

@@ -6,9 +6,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::values::schema::format;
 use crate::yaml::{Node, mapping, write};
 
-const LONGEST_PASSWORD: usize = 64;
+const MAX_PASSWORD_BYTES: usize = 64;
 /// Leaves room for `-account-`, an account name and a number in the 253 characters of a Secret name.
-const LONGEST_RELEASE: usize = 170;
+const MAX_RELEASE_BYTES: usize = 170;
 
 pub(super) struct Secrets<'a> {
     release: &'a str,
@@ -31,16 +31,17 @@ impl<'a> Secrets<'a> {
         self.add(&self.admin_name(), &[("username", account), ("password", password)]);
     }
 
-    /// Adds the Secret of an account and returns its name. `a_b` and `A.b` both give `a-b`, so the second gets a number.
+    /// Adds the Secret of an account and returns its name. `a_b` and `A.b` both give `a-b`, so the second gets a
+    /// number.
     pub(super) fn add_user(&mut self, account: &str, password: &str) -> String {
-        let plain = account.to_ascii_lowercase().replace(['_', '.'], "-");
-        let wanted = format!("{}-account-{}", self.release, plain.trim_matches('-'));
-        let wanted = wanted.trim_end_matches('-');
-        let mut name = wanted.to_owned();
+        let normalized = account.to_ascii_lowercase().replace(['_', '.'], "-");
+        let base_name = format!("{}-account-{}", self.release, normalized.trim_matches('-'));
+        let base_name = base_name.trim_end_matches('-');
+        let mut name = base_name.to_owned();
         while !self.taken.insert(name.clone()) {
-            let number = self.numbers.entry(wanted.to_owned()).or_insert(1);
+            let number = self.numbers.entry(base_name.to_owned()).or_insert(1);
             *number += 1;
-            name = format!("{wanted}-{number}");
+            name = format!("{base_name}-{number}");
         }
         self.add(&name, &[("password", password)]);
         name
@@ -62,9 +63,9 @@ impl<'a> Secrets<'a> {
 }
 
 /// Returns true for a password that brokers can read both in a config file and in JSON.
-pub(super) fn is_password(text: &str) -> bool {
-    let is_plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-    (1..=LONGEST_PASSWORD).contains(&text.len()) && text.bytes().all(is_plain)
+pub(super) fn is_valid_password(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+    (1..=MAX_PASSWORD_BYTES).contains(&text.len()) && text.bytes().all(is_allowed)
 }
 
 /// Returns true if a broker Pod cannot mount the Secret of a user. It is mounted at `NAME/password`, next to the
@@ -75,7 +76,7 @@ pub(super) fn is_unmountable(account: &str) -> bool {
 
 /// Checks that a release name can start the name of a Secret.
 pub(in crate::pipeline::import) fn check_release(release: &str) -> Result<(), Diagnostics> {
-    if release.len() <= LONGEST_RELEASE && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
+    if release.len() <= MAX_RELEASE_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
         return Ok(());
     }
     let error = Diagnostic::error(code::INVALID_NAME, say!("`{}` cannot start the name of a Secret", release));

@@ -1,13 +1,13 @@
 //! JSON as RocketMQ writes it with fastjson, which does not quote numeric keys: `{0:[…]}`. It also reads `//` comments.
 
-use crate::pipeline::import::item::{Item, Place, Shape};
+use crate::pipeline::import::item::{Content, FileLine, Item};
 
 /// RocketMQ's files are far shallower. Deeper input is left to the YAML reader.
-const MOST_LEVELS: usize = 32;
+const MAX_DEPTH: usize = 32;
 
 /// Returns the objects in a text, each with its source, or `None` if the text is not a sequence of JSON objects.
-pub(super) fn objects(text: &str, place: Place) -> Option<Vec<(Item, &str)>> {
-    let mut reader = Reader { rest: text, place };
+pub(super) fn objects(text: &str, location: FileLine) -> Option<Vec<(Item, &str)>> {
+    let mut reader = Reader { rest: text, location };
     let mut objects = Vec::new();
     while reader.peek() == Some('{') {
         let start = reader.rest;
@@ -19,7 +19,7 @@ pub(super) fn objects(text: &str, place: Place) -> Option<Vec<(Item, &str)>> {
 
 struct Reader<'a> {
     rest: &'a str,
-    place: Place,
+    location: FileLine,
 }
 
 impl<'a> Reader<'a> {
@@ -32,8 +32,8 @@ impl<'a> Reader<'a> {
     /// Skips white space and comments, and returns the next character.
     fn peek(&mut self) -> Option<char> {
         loop {
-            let blank = self.advance(self.rest.len() - self.rest.trim_ascii_start().len())?;
-            self.place.line += blank.bytes().filter(|byte| *byte == b'\n').count();
+            let whitespace = self.advance(self.rest.len() - self.rest.trim_ascii_start().len())?;
+            self.location.line += whitespace.bytes().filter(|byte| *byte == b'\n').count();
             if !self.rest.starts_with("//") {
                 return self.rest.chars().next();
             }
@@ -41,21 +41,21 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn skip(&mut self, mark: char) -> Option<()> {
-        self.peek().filter(|next| *next == mark)?;
+    fn skip(&mut self, delimiter: char) -> Option<()> {
+        self.peek().filter(|next| *next == delimiter)?;
         self.advance(1).map(drop)
     }
 
-    fn value(&mut self, level: usize) -> Option<Item> {
-        let first = self.peek().filter(|_| level < MOST_LEVELS)?;
-        let place = self.place.clone();
-        let shape = match first {
-            '{' => Shape::Map(self.members('}', |reader| reader.entry(level + 1))?),
-            '[' => Shape::List(self.members(']', |reader| reader.value(level + 1))?),
-            '"' => Shape::Quoted(self.string()?),
-            _ => Shape::unquoted(self.word()?),
+    fn value(&mut self, depth: usize) -> Option<Item> {
+        let first = self.peek().filter(|_| depth < MAX_DEPTH)?;
+        let location = self.location.clone();
+        let content = match first {
+            '{' => Content::Map(self.members('}', |reader| reader.entry(depth + 1))?),
+            '[' => Content::List(self.members(']', |reader| reader.value(depth + 1))?),
+            '"' => Content::Quoted(self.string()?),
+            _ => Content::unquoted(self.bare_token()?),
         };
-        Some(Item { place, shape })
+        Some(Item { location, content })
     }
 
     fn members<T>(&mut self, end: char, member: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
@@ -70,11 +70,11 @@ impl<'a> Reader<'a> {
         Some(members)
     }
 
-    fn entry(&mut self, level: usize) -> Option<(String, Item)> {
-        let key = if self.peek()? == '"' { self.string()? } else { self.word()?.to_owned() };
-        let place = self.place.clone();
+    fn entry(&mut self, depth: usize) -> Option<(String, Item)> {
+        let key = if self.peek()? == '"' { self.string()? } else { self.bare_token()?.to_owned() };
+        let location = self.location.clone();
         self.skip(':')?;
-        Some((key, Item { place, ..self.value(level)? }))
+        Some((key, Item { location, ..self.value(depth)? }))
     }
 
     fn string(&mut self) -> Option<String> {
@@ -83,7 +83,7 @@ impl<'a> Reader<'a> {
         self.advance(strings.byte_offset()).map(|_| text)
     }
 
-    fn word(&mut self) -> Option<&'a str> {
+    fn bare_token(&mut self) -> Option<&'a str> {
         let length = self.rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_.+-".contains(byte));
         self.advance(length.count()).filter(|word| !word.is_empty())
     }

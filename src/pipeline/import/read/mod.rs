@@ -3,7 +3,7 @@
 mod json;
 mod yaml;
 
-use super::item::{Item, Place};
+use super::item::{FileLine, Item};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, say};
 use crate::k8s::documents;
@@ -12,32 +12,32 @@ use crate::k8s::documents;
 pub(super) fn documents(sources: &Sources, file: SourceId) -> Result<Vec<(Item, &str)>, Diagnostics> {
     let text = sources.text(file);
     let name = sources.get(file).map_or("", |source| source.name.as_str());
-    let (mut place, mut counted) = (Place { file: name.into(), line: 1 }, 0);
+    let (mut location, mut counted) = (FileLine { file: name.into(), line: 1 }, 0);
     let mut all = Vec::new();
     for document in documents::split(file, text)? {
         let (start, content) = (document.location().span.range().start, document.content());
-        place.line += text.get(counted..start).unwrap_or_default().matches('\n').count();
+        location.line += text.get(counted..start).unwrap_or_default().matches('\n').count();
         counted = start;
-        if let Some(objects) = json::objects(content, place.clone()) {
+        if let Some(objects) = json::objects(content, location.clone()) {
             all.extend(objects);
             continue;
         }
         // The shared reader explains syntax errors, and limits nesting and aliases.
         document.read().map_err(|errors| without_passwords(&errors, content))?;
-        all.extend(yaml::documents(content, &place).into_iter().map(|item| (item, content)));
+        all.extend(yaml::documents(content, &location).into_iter().map(|item| (item, content)));
     }
     Ok(all)
 }
 
 /// Returns the errors without any text of the input, which may be a password.
 fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
-    let is_cut = text.trim_start().starts_with('{') && !text.trim_end().ends_with('}');
+    let is_truncated = text.trim_start().starts_with('{') && !text.trim_end().ends_with('}');
     let explained = |error: &Diagnostic| {
         let mut error = error.clone().secret();
         if error.message.contains("`!!") {
             error = error.say_instead(say!("this value does not match its YAML tag"));
         }
-        if is_cut { error.help(say!("the file is truncated: copy it again")) } else { error }
+        if is_truncated { error.help(say!("the file is truncated: copy it again")) } else { error }
     };
     errors.iter().map(explained).collect()
 }

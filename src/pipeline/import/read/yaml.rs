@@ -7,22 +7,22 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use granit_parser::{Event, Parser, ScalarStyle, Tag};
 
-use crate::pipeline::import::item::{Item, Place, Shape};
+use crate::pipeline::import::item::{Content, FileLine, Item};
 
 /// Reads a document that `crate::yaml` has accepted, so its nesting and aliases are bounded.
 ///
 /// That check ends at a `...` line. Any content after it is returned as an opaque item.
-pub(super) fn documents(text: &str, start: &Place) -> Vec<Item> {
+pub(super) fn documents(text: &str, start: &FileLine) -> Vec<Item> {
     let options = granit_parser::options! { emit_comments: false, flow_nesting_limit: 1000, block_nesting_limit: 1000 };
     let mut builder = Builder::default();
-    let mut place = start.clone();
+    let mut location = start.clone();
     for event in Parser::new_from_str_with_options(text, options) {
         let is_read = event.is_ok_and(|(event, span)| {
-            place.line = start.line + span.start.line().saturating_sub(1);
-            builder.take(event, place.clone())
+            location.line = start.line + span.start.line().saturating_sub(1);
+            builder.handle_event(event, location.clone())
         });
         if !is_read {
-            return builder.root.into_iter().chain([Item { place, shape: Shape::Opaque }]).collect();
+            return builder.root.into_iter().chain([Item { location, content: Content::Opaque }]).collect();
         }
     }
     builder.root.into_iter().collect()
@@ -31,41 +31,41 @@ pub(super) fn documents(text: &str, start: &Place) -> Vec<Item> {
 #[derive(Default)]
 struct Builder {
     /// The unfinished collections: anchor, place and children. The children of a mapping are keys and values in turn.
-    open: Vec<(usize, Place, Vec<Item>)>,
+    open: Vec<(usize, FileLine, Vec<Item>)>,
     anchors: BTreeMap<usize, Item>,
     root: Option<Item>,
 }
 
 impl Builder {
     /// Returns false if the event starts content that is not read.
-    fn take(&mut self, event: Event<'_>, place: Place) -> bool {
+    fn handle_event(&mut self, event: Event<'_>, location: FileLine) -> bool {
         match event {
             Event::Scalar(..) | Event::SequenceStart(..) | Event::MappingStart(..) if self.root.is_some() => {
                 return false;
             }
-            Event::Scalar(text, style, anchor, tag) => self.add(anchor, place, scalar(&text, style, tag.as_deref())),
+            Event::Scalar(text, style, anchor, tag) => self.add(anchor, location, scalar(&text, style, tag.as_deref())),
             Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
-                self.open.push((anchor, place, Vec::new()));
+                self.open.push((anchor, location, Vec::new()));
             }
-            Event::SequenceEnd => self.close(Shape::List),
+            Event::SequenceEnd => self.close(Content::List),
             Event::MappingEnd => self.close(mapping),
             Event::Alias(anchor) => {
-                let shape = self.anchors.get(&anchor).map_or(Shape::Opaque, |item| item.shape.clone());
-                self.add(0, place, shape);
+                let content = self.anchors.get(&anchor).map_or(Content::Opaque, |item| item.content.clone());
+                self.add(0, location, content);
             }
             _ => {}
         }
         true
     }
 
-    fn close(&mut self, shape: fn(Vec<Item>) -> Shape) {
-        if let Some((anchor, place, children)) = self.open.pop() {
-            self.add(anchor, place, shape(children));
+    fn close(&mut self, content: fn(Vec<Item>) -> Content) {
+        if let Some((anchor, location, children)) = self.open.pop() {
+            self.add(anchor, location, content(children));
         }
     }
 
-    fn add(&mut self, anchor: usize, place: Place, shape: Shape) {
-        let item = Item { place, shape };
+    fn add(&mut self, anchor: usize, location: FileLine, content: Content) {
+        let item = Item { location, content };
         if anchor != 0 {
             self.anchors.insert(anchor, item.clone());
         }
@@ -76,37 +76,39 @@ impl Builder {
     }
 }
 
-fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Shape {
+fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
     let Some((handle, suffix)) = tag.map(Tag::parts) else {
-        return if style == ScalarStyle::Plain { Shape::unquoted(text) } else { Shape::Quoted(text.to_owned()) };
+        return if style == ScalarStyle::Plain { Content::unquoted(text) } else { Content::Quoted(text.to_owned()) };
     };
     match format!("{handle}{suffix}").strip_prefix("tag:yaml.org,2002:") {
-        Some("str") => Shape::Quoted(text.to_owned()),
-        Some("int" | "float" | "bool" | "null") => Shape::unquoted(text),
-        _ => Shape::Opaque,
+        Some("str") => Content::Quoted(text.to_owned()),
+        Some("int" | "float" | "bool" | "null") => Content::unquoted(text),
+        _ => Content::Opaque,
     }
 }
 
 /// Pairs keys with values. A key of the mapping itself wins over a merged one, and an earlier merge over a later one.
-fn mapping(children: Vec<Item>) -> Shape {
+fn mapping(children: Vec<Item>) -> Content {
     let (mut entries, mut merged) = (Vec::new(), Vec::new());
     let mut children = children.into_iter();
     while let (Some(key), Some(value)) = (children.next(), children.next()) {
-        match (&key.shape, value.shape) {
-            (Shape::Plain(text), Shape::List(items)) if text == "<<" => {
-                merged.extend(items.into_iter().map(|item| item.shape));
+        match (&key.content, value.content) {
+            (Content::Plain(text), Content::List(items)) if text == "<<" => {
+                merged.extend(items.into_iter().map(|item| item.content));
             }
-            (Shape::Plain(text), shape) if text == "<<" => merged.push(shape),
-            (_, shape) => entries.push((key.text().unwrap_or_default().to_owned(), Item { place: key.place, shape })),
+            (Content::Plain(text), content) if text == "<<" => merged.push(content),
+            (_, content) => {
+                entries.push((key.text().unwrap_or_default().to_owned(), Item { location: key.location, content }));
+            }
         }
     }
     let mut taken = BTreeSet::new();
     let mut recorded = 0;
-    for shape in merged {
-        let Shape::Map(inherited) = shape else { return Shape::Opaque };
+    for content in merged {
+        let Content::Map(inherited) = content else { return Content::Opaque };
         taken.extend(entries.iter().skip(recorded).map(|(key, _)| key.clone()));
         recorded = entries.len();
         entries.extend(inherited.into_iter().filter(|(key, _)| !taken.contains(key)));
     }
-    Shape::Map(entries)
+    Content::Map(entries)
 }

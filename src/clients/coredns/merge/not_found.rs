@@ -1,19 +1,19 @@
 //! Diagnostics for input that contains no Corefile. They describe what it contains instead.
 
-use super::places::Places;
+use super::source_map::Places;
 use crate::clients::coredns::plugins;
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::k8s::documents::{self, Identity};
 use crate::yaml::Node;
 
-const WANTED: &str = "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
+const HELP: &str = "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
 
 /// The maximum number of characters to quote from a line.
-const MOST_SHOWN: usize = 40;
+const MAX_EXCERPT_CHARS: usize = 40;
 
 /// Cluster DNS objects that contain no Corefile, each with the help text.
-const OTHERS: [(&str, &str); 2] = [
+const RELATED_OBJECTS: [(&str, &str); 2] = [
     (
         "coredns-custom",
         "print a key for it with `rmq coredns custom --distribution aks`; on k3s and RKE2, name `k3s` or `rke2`",
@@ -26,48 +26,48 @@ const OTHERS: [(&str, &str); 2] = [
 /// # Errors
 ///
 /// RMQ001 if the manifests cannot be parsed.
-pub(super) fn in_stream(source: SourceId, given: &str) -> Result<Diagnostic, Diagnostics> {
+pub(super) fn manifests_error(source: SourceId, input: &str) -> Result<Diagnostic, Diagnostics> {
     let start = Location { source, span: Span::new(0, 0) };
-    let (mut seen, mut place, mut help) = (Vec::new(), Some(start), WANTED);
-    for document in documents::split(source, given)? {
+    let (mut descriptions, mut location, mut help) = (Vec::new(), Some(start), HELP);
+    for document in documents::split(source, input)? {
         let tree = document.read()?;
         for object in documents::objects(&tree) {
-            let other = OTHERS.iter().find(|(name, _)| *name == object.identity.name);
+            let other = RELATED_OBJECTS.iter().find(|(name, _)| *name == object.identity.name);
             let name = object.node.get("metadata").and_then(|metadata| metadata.get("name"));
-            if seen.is_empty() || other.is_some() {
-                place = name.unwrap_or(object.node).location;
+            if descriptions.is_empty() || other.is_some() {
+                location = name.unwrap_or(object.node).location;
             }
             help = other.map_or(help, |(_, help)| help);
-            seen.push(described(&object.identity, object.node));
+            descriptions.push(describe(&object.identity, object.node));
         }
     }
-    let message = say!("there is no ConfigMap with the key `Corefile`; found: {}", list(&seen));
-    Ok(Diagnostic::error(code::NO_COREFILE, message).at(place).help(help))
+    let message = say!("there is no ConfigMap with the key `Corefile`; found: {}", list(&descriptions));
+    Ok(Diagnostic::error(code::NO_COREFILE, message).at(location).help(help))
 }
 
 /// Returns an error if the text is not a Corefile at all: it does not start with a server block, and no line or block
 /// starts with a plugin name.
-pub(super) fn in_text(text: &str, places: &Places) -> Option<Diagnostic> {
-    let is_passed = |line: &&str| line.trim().is_empty() || line.starts_with('#');
-    let start = text.split_inclusive('\n').take_while(is_passed).map(str::len).sum();
+pub(super) fn text_error(text: &str, source_map: &Places) -> Option<Diagnostic> {
+    let is_skipped = |line: &&str| line.trim().is_empty() || line.starts_with('#');
+    let start = text.split_inclusive('\n').take_while(is_skipped).map(str::len).sum();
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
     let is_block = line.trim_end().ends_with('{') && !line.starts_with(['{', '<', '"']);
-    let mut starts = text.split(['\n', '{']).filter_map(|part| part.split_whitespace().next());
+    let mut starts = text.split(['\n', '{']).filter_map(|segment| segment.split_whitespace().next());
     if is_block || starts.any(plugins::is_plugin) {
         return None;
     }
-    let found = match line.char_indices().nth(MOST_SHOWN) {
+    let excerpt = match line.char_indices().nth(MAX_EXCERPT_CHARS) {
         _ if line.is_empty() => "nothing".to_owned(),
         Some((end, _)) => format!("`{}…`", line.get(..end).unwrap_or_default()),
         None => format!("`{line}`"),
     };
-    let message = say!("expected a Corefile or the ConfigMap that holds it, found {}", found);
-    let error = Diagnostic::error(code::NO_COREFILE, message).help(WANTED);
-    Some(places.at(Span::new(start, start + line.len()), error))
+    let message = say!("expected a Corefile or the ConfigMap that holds it, found {}", excerpt);
+    let error = Diagnostic::error(code::NO_COREFILE, message).help(HELP);
+    Some(source_map.at(Span::new(start, start + line.len()), error))
 }
 
 /// Describes an object by its identity and, for a ConfigMap, its keys.
-fn described(identity: &Identity, node: &Node) -> String {
+fn describe(identity: &Identity, node: &Node) -> String {
     let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
     let keys: Vec<&str> =
         data.into_iter().flat_map(|data| data.iter()).map(|entry| entry.key.as_str()).take(5).collect();
@@ -76,11 +76,11 @@ fn described(identity: &Identity, node: &Node) -> String {
 
 /// Lists the first few items, and the number of remaining ones.
 pub(super) fn list(all: &[String]) -> String {
-    const MOST: usize = 5;
-    let shown = all.get(..MOST.min(all.len())).unwrap_or_default().join("; ");
+    const MAX_LISTED: usize = 5;
+    let listed = all.get(..MAX_LISTED.min(all.len())).unwrap_or_default().join("; ");
     match all.len() {
         0 => "nothing".to_owned(),
-        count if count > MOST => format!("{shown}; and {} more", count - MOST),
-        _ => shown,
+        count if count > MAX_LISTED => format!("{listed}; and {} more", count - MAX_LISTED),
+        _ => listed,
     }
 }

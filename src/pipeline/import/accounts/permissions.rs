@@ -5,10 +5,10 @@
 use std::collections::BTreeMap;
 
 use crate::pipeline::import::fields::Fields;
-use crate::pipeline::import::item::{Item, Shape};
+use crate::pipeline::import::item::{Content, Item};
 use crate::pipeline::import::reasons::Reason;
-use crate::pipeline::import::remarks::first_word;
 use crate::pipeline::import::system::RETRY_PREFIX;
+use crate::pipeline::import::warnings::first_word;
 
 /// A set of `PUB` and `SUB`.
 pub(super) type Actions = u8;
@@ -25,43 +25,43 @@ pub(super) struct Access {
 }
 
 #[derive(Default, PartialEq)]
-pub(super) struct Rights {
+pub(super) struct Permissions {
     pub(super) topics: Access,
     pub(super) groups: Access,
 }
 
-impl Rights {
+impl Permissions {
     pub(super) fn read(fields: &mut Fields<'_>, is_admin: bool) -> Self {
-        let mut rights = Self::default();
-        rights.topics.default = default(fields, "defaultTopicPerm");
-        rights.groups.default = default(fields, "defaultGroupPerm");
+        let mut permissions = Self::default();
+        permissions.topics.default = read_default(fields, "defaultTopicPerm");
+        permissions.groups.default = read_default(fields, "defaultGroupPerm");
         let mut has_rules = false;
         // RocketMQ puts both lists into one map in this order, so the last rule for a resource wins.
         for key in ["groupPerms", "topicPerms"] {
-            let Some(list) = fields.take_filled(key) else { continue };
+            let Some(list) = fields.take_non_empty(key) else { continue };
             has_rules = true;
-            match &list.shape {
-                Shape::List(rules) => rules.iter().for_each(|rule| rights.add(key, rule, fields)),
-                _ => rights.unreadable(key, &list, fields),
+            match &list.content {
+                Content::List(rules) => rules.iter().for_each(|rule| permissions.add(key, rule, fields)),
+                _ => permissions.report_malformed(key, &list, fields),
             }
         }
         // RocketMQ 4 applies the permissions of an administrator only if it has named rules.
         if is_admin && !has_rules {
-            (rights.topics.default, rights.groups.default) = (BOTH, BOTH);
+            (permissions.topics.default, permissions.groups.default) = (BOTH, BOTH);
         }
-        rights
+        permissions
     }
 
-    fn of(&mut self, key: &str) -> &mut Access {
+    fn access_mut(&mut self, key: &str) -> &mut Access {
         if key == "groupPerms" { &mut self.groups } else { &mut self.topics }
     }
 
     fn add(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
         let parts: Vec<&str> = rule.text().unwrap_or_default().split('=').filter(|part| !part.is_empty()).collect();
-        let [name, word] = parts[..] else { return self.unreadable(key, rule, fields) };
+        let [name, permission] = parts[..] else { return self.report_malformed(key, rule, fields) };
         let name = trim(name);
-        let detail = || format!("{key}: {}, {}", first_word(name), rule.place);
-        let actions = parse(word).unwrap_or_else(|| {
+        let detail = || format!("{key}: {}, {}", first_word(name), rule.location);
+        let actions = parse(permission).unwrap_or_else(|| {
             fields.report(Reason::UnknownPermission, &detail());
             DENY
         });
@@ -71,7 +71,7 @@ impl Rights {
         // ACL 1.0 stores the rule for a group as a rule for its retry topic.
         let (access, resource) = match name.strip_prefix(RETRY_PREFIX) {
             Some(group) if key == "topicPerms" => (&mut self.groups, group),
-            _ => (self.of(key), name),
+            _ => (self.access_mut(key), name),
         };
         if access.named.insert(resource.to_owned(), actions).is_some_and(|earlier| earlier != actions) {
             fields.report(Reason::DuplicateRule, &detail());
@@ -79,37 +79,37 @@ impl Rights {
     }
 
     /// Reports a malformed rule. It may be a restriction, so the default permission no longer applies.
-    fn unreadable(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
-        let start = match &rule.shape {
-            Shape::Map(entries) => entries.first().map(|(name, _)| name.as_str()),
+    fn report_malformed(&mut self, key: &str, rule: &Item, fields: &mut Fields<'_>) {
+        let start = match &rule.content {
+            Content::Map(entries) => entries.first().map(|(name, _)| name.as_str()),
             _ => rule.text(),
         };
         let start = start.map_or_else(|| "…".to_owned(), first_word);
-        fields.report(Reason::MalformedRule, &format!("{key}: {start}, {}", rule.place));
-        self.of(key).default = DENY;
+        fields.report(Reason::MalformedRule, &format!("{key}: {start}, {}", rule.location));
+        self.access_mut(key).default = DENY;
     }
 
     /// Returns true if the account may use every topic and every consumer group.
-    pub(super) fn is_everything(&self) -> bool {
-        self.topics.everywhere() == BOTH && self.groups.everywhere() & SUB != 0
+    pub(super) fn is_unrestricted(&self) -> bool {
+        self.topics.allowed_everywhere() == BOTH && self.groups.allowed_everywhere() & SUB != 0
     }
 
     /// Returns the intersection of the given permissions.
-    pub(super) fn common(all: &[&Self]) -> Self {
+    pub(super) fn intersect(all: &[&Self]) -> Self {
         Self {
-            topics: Access::common(all.iter().map(|rights| &rights.topics)),
-            groups: Access::common(all.iter().map(|rights| &rights.groups)),
+            topics: Access::intersect(all.iter().map(|permissions| &permissions.topics)),
+            groups: Access::intersect(all.iter().map(|permissions| &permissions.groups)),
         }
     }
 }
 
 impl Access {
     /// Returns the actions that are allowed on every resource.
-    pub(super) fn everywhere(&self) -> Actions {
+    pub(super) fn allowed_everywhere(&self) -> Actions {
         self.named.values().fold(self.default, |actions, named| actions & named)
     }
 
-    fn common<'a>(all: impl ExactSizeIterator<Item = &'a Self>) -> Self {
+    fn intersect<'a>(all: impl ExactSizeIterator<Item = &'a Self>) -> Self {
         let (total, mut default) = (all.len(), BOTH);
         let mut named: BTreeMap<&str, (Actions, usize)> = BTreeMap::new();
         for access in all {
@@ -122,21 +122,21 @@ impl Access {
         }
         // Where a definition has no rule for a resource, its default applies.
         let limited = |(actions, count)| if count == total { actions } else { actions & default };
-        Self { default, named: named.into_iter().map(|(name, found)| (name.to_owned(), limited(found))).collect() }
+        Self { default, named: named.into_iter().map(|(name, entry)| (name.to_owned(), limited(entry))).collect() }
     }
 }
 
-fn default(fields: &mut Fields<'_>, key: &str) -> Actions {
-    let Some(item) = fields.take_filled(key) else { return DENY };
+fn read_default(fields: &mut Fields<'_>, key: &str) -> Actions {
+    let Some(item) = fields.take_non_empty(key) else { return DENY };
     item.text().and_then(parse).unwrap_or_else(|| {
-        fields.report(Reason::UnknownPermission, &format!("{key}, {}", item.place));
+        fields.report(Reason::UnknownPermission, &format!("{key}, {}", item.location));
         DENY
     })
 }
 
 /// Parses a permission. RocketMQ treats every other word as `DENY`, including `ANY` and `pub`.
-fn parse(word: &str) -> Option<Actions> {
-    match trim(word) {
+fn parse(permission: &str) -> Option<Actions> {
+    match trim(permission) {
         "DENY" => Some(DENY),
         "PUB" => Some(PUB),
         "SUB" => Some(SUB),
@@ -147,5 +147,5 @@ fn parse(word: &str) -> Option<Actions> {
 
 /// Trims as Java does, which keeps a no-break space.
 fn trim(text: &str) -> &str {
-    text.trim_matches(|letter| letter <= ' ')
+    text.trim_matches(|ch| ch <= ' ')
 }

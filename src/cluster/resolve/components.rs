@@ -19,7 +19,7 @@ pub(super) fn name_servers(input: &Input<'_>, image: &Image, release: &Release, 
     let addresses = addresses(input, release, &stateful_set, (namesrv.replicas, namesrv.port));
     let joined = |(index, address): (usize, &String)| input.fact(&format!("namesrv.join[{index}]"), address.clone());
     NameServers {
-        process: process(input, Role::NameServer, image.pair(), &namesrv.workload, Some(jvm)),
+        process: process(input, Role::NameServer, image.references(), &namesrv.workload, Some(jvm)),
         replicas: input.fact("namesrv.replicas", namesrv.replicas),
         port: input.fact("namesrv.port", namesrv.port),
         first_node_port: match *external.exposure {
@@ -37,13 +37,13 @@ pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, exter
     let name = naming::proxies(&release.name);
     let entrance = match proxy.service {
         ServiceType::ClusterIp => None,
-        ServiceType::NodePort => any_node(input, &proxy.address),
+        ServiceType::NodePort => node_port_address(input, &proxy.address),
         ServiceType::LoadBalancer => external.load_balancer_at(&name),
     };
     let service = || naming::service_fqdn(&name, &release.namespace, &input.values.dns.cluster_domain);
     let has_node_ports = proxy.service == ServiceType::NodePort;
     proxy.enabled.then(|| Proxies {
-        process: process(input, Role::Proxy, image.pair(), &proxy.workload, Some(jvm)),
+        process: process(input, Role::Proxy, image.references(), &proxy.workload, Some(jvm)),
         replicas: input.fact("proxy.replicas", proxy.replicas),
         service: input.fact("proxy.service", proxy.service),
         node_port: has_node_ports.then(|| input.fact("proxy.nodePort", proxy.node_port)),
@@ -57,7 +57,7 @@ pub(super) fn proxies(input: &Input<'_>, image: &Image, release: &Release, exter
 }
 
 /// Returns `address`, or else the address of the first node. Every node serves a node port, so any node will do.
-fn any_node(input: &Input<'_>, address: &str) -> Option<Entrance> {
+fn node_port_address(input: &Input<'_>, address: &str) -> Option<Entrance> {
     let first = input.values.nodes.first().map_or("", |node| &node.address);
     let address = [address, first].into_iter().find(|address| !address.is_empty())?;
     Some(Entrance { at: "any node".to_owned(), address: address.to_owned(), is_node: true })
@@ -127,11 +127,11 @@ pub(super) fn monitoring(input: &Input<'_>) -> Monitoring {
 
 pub(super) fn toolbox(input: &Input<'_>, image: &Image) -> Option<Process> {
     let toolbox = &input.values.toolbox;
-    toolbox.enabled.then(|| process(input, Role::Toolbox, image.pair(), &toolbox.workload, None))
+    toolbox.enabled.then(|| process(input, Role::Toolbox, image.references(), &toolbox.workload, None))
 }
 
 pub(super) fn smoke_test(input: &Input<'_>, image: &Image) -> SmokeTest {
     let smoke_test = &input.values.smoke_test;
-    let process = process(input, Role::SmokeTest, image.pair(), &smoke_test.workload, None);
+    let process = process(input, Role::SmokeTest, image.references(), &smoke_test.workload, None);
     SmokeTest { process, timeout: smoke_test.timeout }
 }

@@ -6,9 +6,9 @@ use crate::clients::managed_block::{Markers, with_line_end};
 use crate::diagnostic::source::Span;
 
 /// The first line of a `hosts` block that `rmq` created. The block is removed with the last managed block in it.
-pub(super) const OWN_HOSTS: &str = "hosts { # made by rmq, and taken out with the last lines of rmq";
+pub(super) const GENERATED_HOSTS_START: &str = "hosts { # made by rmq, and taken out with the last lines of rmq";
 /// The closing lines of a `hosts` block that `rmq` created.
-pub(super) const OWN_END: [&str; 3] = ["ttl 60", "fallthrough", "}"];
+pub(super) const GENERATED_HOSTS_END: [&str; 3] = ["ttl 60", "fallthrough", "}"];
 
 /// The marker prefixes, which are the same for all clusters.
 const BEGIN: &str = "# BEGIN rmq ";
@@ -20,20 +20,20 @@ const END: &str = "# END rmq ";
 ///
 /// The span of an unmatched marker.
 pub(super) fn find(text: &str, markers: &Markers) -> Result<Option<Range<usize>>, Span> {
-    let ours = markers.range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
-    Ok(ours.map(|lines| with_line_end(text, own_hosts(text, &lines).unwrap_or(lines))))
+    let inserted = markers.range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
+    Ok(inserted.map(|lines| with_line_end(text, generated_hosts_range(text, &lines).unwrap_or(lines))))
 }
 
 /// Extends the range to the enclosing `hosts` block, if `rmq` created it and it contains nothing else.
-fn own_hosts(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
+fn generated_hosts_range(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
     let start = line_start(text, lines.start.checked_sub(1)?);
-    if text.get(start..lines.start)?.trim() != OWN_HOSTS {
+    if text.get(start..lines.start)?.trim() != GENERATED_HOSTS_START {
         return None;
     }
     let mut end = lines.end;
-    for want in OWN_END {
+    for expected in GENERATED_HOSTS_END {
         let line = text.get(end..)?.split_inclusive('\n').next()?;
-        if line.trim() != want {
+        if line.trim() != expected {
             return None;
         }
         end += line.len();
@@ -44,11 +44,12 @@ fn own_hosts(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
 /// Inserts whole lines at the start of a line, or after a last line that has no line break.
 ///
 /// Returns the new text and the range of the inserted lines.
-pub(super) fn put(text: &str, at: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
+pub(super) fn insert(text: &str, at: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
     let (head, tail) = (text.get(..at)?, text.get(at..)?);
-    let is_open = tail.is_empty() && !head.is_empty() && !head.ends_with('\n');
-    let lines = if is_open { format!("{line_end}{}", lines.strip_suffix(line_end)?) } else { lines.to_owned() };
-    let is_line_start = is_open || head.is_empty() || head.ends_with('\n');
+    let needs_line_break = tail.is_empty() && !head.is_empty() && !head.ends_with('\n');
+    let lines =
+        if needs_line_break { format!("{line_end}{}", lines.strip_suffix(line_end)?) } else { lines.to_owned() };
+    let is_line_start = needs_line_break || head.is_empty() || head.ends_with('\n');
     is_line_start.then(|| (format!("{head}{lines}{tail}"), at..at + lines.len()))
 }
 

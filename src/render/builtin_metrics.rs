@@ -7,16 +7,16 @@ const PORT_NAME: &str = "metrics";
 
 /// The port on which a server serves built-in metrics, if they are enabled.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct OwnMetrics(Option<u32>);
+pub(super) struct BuiltinMetrics(Option<u32>);
 
-impl OwnMetrics {
+impl BuiltinMetrics {
     /// Returns the metrics port of a group's brokers.
-    pub(super) fn of_group(cluster: &Cluster, group: &BrokerGroup) -> Self {
+    pub(super) fn for_group(cluster: &Cluster, group: &BrokerGroup) -> Self {
         Self(cluster.metrics_port(group))
     }
 
     /// Returns the metrics port of proxies.
-    pub(super) fn of(cluster: &Cluster) -> Self {
+    pub(super) fn new(cluster: &Cluster) -> Self {
         match cluster.metrics {
             Metrics::Brokers(port) => Self(Some(port.into())),
             Metrics::None | Metrics::Exporter(_) => Self(None),
@@ -24,8 +24,8 @@ impl OwnMetrics {
     }
 
     /// Returns the metrics port of controllers. Only newer versions have controller metrics.
-    pub(super) fn of_controllers(cluster: &Cluster) -> Self {
-        if cluster.version.has_controller_metrics() { Self::of(cluster) } else { Self(None) }
+    pub(super) fn for_controllers(cluster: &Cluster) -> Self {
+        if cluster.version.has_controller_metrics() { Self::new(cluster) } else { Self(None) }
     }
 
     /// Returns the config entries that enable the metrics.

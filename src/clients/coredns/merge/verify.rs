@@ -1,0 +1,62 @@
+//! Verifies a merged Corefile: CoreDNS must read the new lines as intended, and everything else as before.
+
+use std::net::IpAddr;
+use std::ops::Range;
+
+use super::hosts::Hosts;
+use crate::clients::coredns::Record;
+use crate::clients::coredns::corefile::{Corefile, Token};
+
+/// The expected effect of the inserted lines.
+pub(super) enum Expected<'a> {
+    /// The server block with this index has exactly one `hosts` directive, which resolves these records.
+    Hosts(usize, &'a [Record]),
+    /// The server block with this index (first field) gains this many directives (second field).
+    Directives(usize, usize),
+    /// The Corefile gains one server block.
+    Block,
+}
+
+/// Returns true if the lines in `inserted` have the expected effect and everything else parses as before.
+pub(super) fn is_as_expected(before: &Corefile, text: &str, inserted: &Range<usize>, expected: &Expected<'_>) -> bool {
+    let Ok(after) = Corefile::parse(text) else { return false };
+    let is_inserted = |token: &Token| inserted.contains(&token.span.range().start);
+    if structure(&after, is_inserted) != structure(before, |_| false) || after.imports.len() != before.imports.len() {
+        return false;
+    }
+    match expected {
+        Expected::Hosts(index, records) => {
+            let Some(block) = after.blocks.get(*index) else { return false };
+            let mut all = block.directives_of("hosts").map(Hosts::read);
+            match (all.next(), all.next()) {
+                (Some(Ok(hosts)), None) => records.iter().all(|record| resolves(&hosts, record)),
+                _ => false,
+            }
+        }
+        Expected::Directives(index, count) => after.blocks.get(*index).is_some_and(|block| {
+            let firsts = block.directives.iter().filter_map(|directive| directive.tokens.first());
+            firsts.filter(|first| is_inserted(first)).count() == *count
+        }),
+        Expected::Block => after.blocks.len() == before.blocks.len() + 1,
+    }
+}
+
+fn resolves(hosts: &Hosts<'_>, record: &Record) -> bool {
+    let name = super::qualified(&record.name);
+    hosts.names().any(|(host, address, _)| host == name && Some(address) == record.address.map(IpAddr::V4))
+}
+
+type Structure = Vec<(Vec<String>, Vec<Vec<String>>)>;
+
+/// Returns the tokens of all server blocks, except the excluded ones.
+fn structure(corefile: &Corefile, is_excluded: impl Fn(&Token) -> bool) -> Structure {
+    let texts = |tokens: &mut dyn Iterator<Item = &Token>| -> Vec<String> {
+        tokens.filter(|token| !is_excluded(token)).map(|token| token.text.clone()).collect()
+    };
+    let blocks = corefile.blocks.iter().map(|block| {
+        let directives = block.directives.iter().map(|directive| texts(&mut directive.tokens.iter()));
+        let directives: Vec<_> = directives.filter(|texts| !texts.is_empty()).collect();
+        (texts(&mut block.keys.iter().map(|key| &key.token)), directives)
+    });
+    blocks.filter(|(keys, directives)| !keys.is_empty() || !directives.is_empty()).collect()
+}
