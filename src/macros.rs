@@ -1,6 +1,6 @@
-//! Things that have a word each: in values, on the command line, in JSON.
+//! Enums whose variants have a string form, which values files, command-line arguments and JSON share.
 
-/// Makes an enum whose variants have words.
+/// Defines an enum with one string per variant, and the conversions in both directions.
 macro_rules! words {
     ($($(#[doc = $doc:literal])+ $name:ident { $($(#[doc = $variant_doc:literal])+ $variant:ident = $word:literal,)+ })+) => {
         $($(#[doc = $doc])+
@@ -8,18 +8,18 @@ macro_rules! words {
         pub enum $name { $($(#[doc = $variant_doc])+ #[serde(rename = $word)] $variant,)+ }
 
         impl $name {
-            /// Each of them, in the order of [`Self::WORDS`].
+            /// All variants, in the order of [`Self::WORDS`].
             pub const ALL: &'static [Self] = &[$(Self::$variant),+];
 
-            /// Every word, in the order of the help.
+            /// The strings of all variants, in the order in which `--help` lists them.
             pub const WORDS: &'static [&'static str] = &[$($word),+];
 
-            /// Returns the word for it.
+            /// Returns the string form of this variant.
             pub fn word(self) -> &'static str {
                 match self { $(Self::$variant => $word,)+ }
             }
 
-            /// Returns what a word stands for.
+            /// Returns the variant with this string form.
             pub fn parse(word: &str) -> Option<Self> {
                 Self::ALL.iter().copied().find(|one| one.word() == word)
             }

@@ -1,6 +1,6 @@
-//! The program: all of it is in the library.
+//! The `rmq` binary. The implementation is in `rmq::cli`.
 
-/// That of musl takes twice as long for what we do.
+/// Replaces musl's allocator, with which `rmq` takes twice as long.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: dlmalloc::GlobalDlmalloc = dlmalloc::GlobalDlmalloc;

@@ -1,4 +1,4 @@
-//! What `rmq` says in Chinese: all help, and whatever the tests of rules and of bad input see, is known.
+//! Checks that the Chinese catalogue covers every message template, all help pages, and all prompts and tables.
 
 #![cfg(feature = "cli")]
 #![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
@@ -19,7 +19,7 @@ use rmq::clients::coredns::remarks::AFTERWARDS;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::i18n::chinese::{meaning, said_in_chinese, sentence};
 
-/// Returns every sentence with gaps in the code below a folder, as `say!` has them.
+/// Returns the template of every `say!` call in the Rust files under a directory.
 fn templates(folder: &Path) -> Vec<String> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
@@ -34,13 +34,13 @@ fn templates(folder: &Path) -> Vec<String> {
     found
 }
 
-/// Returns a text that begins here in the code, up to its closing quote.
+/// Parses a string literal. `code` starts after the opening quote.
 fn literal(code: &str) -> String {
     let (mut text, mut letters) = (String::new(), code.chars());
     while let Some(letter) = letters.next().filter(|letter| *letter != '"') {
         let escaped = if letter == '\\' { letters.next() } else { None };
         match escaped {
-            // The blanks at the beginning of the next line do not count.
+            // A line continuation skips the indentation of the next line.
             Some('\n') => letters = letters.as_str().trim_start().chars(),
             _ => text.push(escaped.unwrap_or(letter)),
         }
@@ -62,13 +62,13 @@ fn every_code_is_explained_in_chinese() {
     }
 }
 
-/// Returns what `rmq` prints for these words.
+/// Runs `rmq` in a locale, and returns its stdout followed by its stderr.
 fn printed(words: &[&str], language: &str) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(words).env("LC_ALL", language).output().unwrap();
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
-/// Returns the help of a command and of those behind it.
+/// Returns the help pages of a command and of all its subcommands.
 fn pages(words: &[&str]) -> String {
     let page = printed(&[words, &["--help"]].concat(), "C");
     let commands = page.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
@@ -95,7 +95,7 @@ fn help_and_mistakes_are_known_in_chinese() {
         &["coredns", "zone", "--port", "a"],
     ];
     let text: String = mistakes.map(|words| printed(words, "C")).into_iter().chain([pages(&[])]).collect();
-    // Behind the last column are only words; a line without columns may be a command.
+    // The last column of a line is prose. A line without columns may be a command.
     let said = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
     let is_typed =
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
@@ -105,7 +105,7 @@ fn help_and_mistakes_are_known_in_chinese() {
     assert!(text.len() > 20_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
 }
 
-/// Returns what `rmq` says on stderr to someone at a terminal whose first answer to each question is `?`, then Enter.
+/// Runs `rmq` on a pseudo-terminal and returns its stderr. Each prompt is answered with `?` first, then with Enter.
 #[cfg(target_os = "linux")]
 fn told(call: &str, language: &str) -> String {
     let call = format!("'{}' {call} > /dev/null", env!("CARGO_BIN_EXE_rmq"));
@@ -141,7 +141,7 @@ fn questions_and_hints_are_known_in_chinese() {
     let written = told(&format!("render --output-dir '{folder}/manifests'"), "C");
     let text = calls.map(|call| told(call, "C")).concat() + AFTERWARDS + written.lines().next().unwrap_or_default();
     let is_typed = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
-    // The reason and the way out of a wrong answer share a line.
+    // The error and the help for an invalid answer share a line.
     let is_said = |text: &str| is_known(text) || text.split("; ").all(is_known);
     let said = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
     let unknown: Vec<&str> = said.filter(|text| !is_typed(text) && !is_said(text)).collect();
@@ -161,7 +161,7 @@ fn addresses_are_explained_in_chinese() {
         [&["--set", "mode=dledger"], &["-f", "examples/host-network.yaml"], &["-f", "examples/proxies.yaml"]];
     let text = calls.map(|words| printed(&[&["addresses"], words].concat(), "C")).concat();
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with(' '));
-    // Sentences, and the last two columns of the tables.
+    // Check the prose lines, and the last two columns of the tables.
     let said = lines.flat_map(|line| {
         let columns = line.rsplit("  ").filter(|cell| !cell.is_empty()).map(str::trim);
         if line.ends_with([':', '.']) { vec![line] } else { columns.take(2).collect() }
@@ -221,6 +221,6 @@ fn gaps_keep_what_the_code_puts_there() {
         assert_eq!(sentence(english).as_deref(), Some(chinese));
     }
     assert_eq!(sentence("something that nobody has said"), None);
-    // As deep as text can be made, but not as deep as the stack.
+    // Deeply nested input must not overflow the stack.
     assert!(sentence(&"a comes from ".repeat(100_000)).is_some());
 }

@@ -1,7 +1,7 @@
-//! From the words of a call to the command that it names.
+//! Parses the command line and dispatches to a subcommand.
 //!
-//! A call usually begins with the name of a command; then the grammar of that command alone is built, because building
-//! all of them takes longer than most commands do.
+//! If the arguments start with a subcommand name, only that subcommand's clap definition is built. Building all
+//! definitions takes longer than running most commands.
 
 use std::ffi::OsString;
 
@@ -20,10 +20,10 @@ const OK: u8 = 0;
 const DENIED: u8 = 1;
 const FAILURE: u8 = 2;
 
-/// Flags of kubectl that name a cluster. They are accepted only to explain that `rmq` contacts none.
+/// kubectl flags that select a cluster. They are accepted only to explain that `rmq` never contacts a cluster.
 const CLUSTER_FLAGS: [&str; 2] = ["context", "kubeconfig"];
 
-/// A command with its arguments, or what is wrong with the call.
+/// A subcommand with its parsed arguments, or a usage error.
 type Parsed = Result<(&'static Subcommand, ArgMatches), clap::Error>;
 
 const ROOT: Subcommand = Subcommand {
@@ -41,7 +41,7 @@ Exit codes: 0 success, possibly with warnings; 1 `lint`, `survives` or `plan` fo
     ..Subcommand::PLAIN
 };
 
-/// Runs a call, the name of the program first, and returns its exit code.
+/// Runs a command line and returns its exit code. The first argument is the program name.
 pub fn run(words: &[OsString], caller: Caller) -> u8 {
     if let [_, word, typed @ ..] = words
         && word == commands::complete::NAME
@@ -54,12 +54,12 @@ pub fn run(words: &[OsString], caller: Caller) -> u8 {
     }
 }
 
-/// Returns the grammar of all commands.
+/// Builds the clap definition of all commands, in English.
 pub(crate) fn root(program: &str) -> Command {
     build(&ROOT, program, program)
 }
 
-/// Returns the grammar of a command. `typed` is what calls it, and `program` the same without its own word.
+/// Builds the clap definition of a command. `invocation` is the full command name, and `program` that of its parent.
 fn build(command: &Subcommand, program: &str, typed: &str) -> Command {
     let is_group = !command.below.is_empty();
     (command.grammar)(Command::new(command.name))
@@ -71,9 +71,9 @@ fn build(command: &Subcommand, program: &str, typed: &str) -> Command {
         .subcommands(command.below.iter().map(|inner| build(inner, typed, &format!("{typed} {}", inner.name))))
 }
 
-/// Returns examples as they are typed here.
+/// Fills the program name into the examples of a help page.
 ///
-/// Examples with `{file}` need the program on the PATH. Helm's plugins are not there, so these examples are left out.
+/// Examples with `{file}` need the program on the PATH. Helm plugins are not on the PATH, so they omit these examples.
 fn examples(examples: &str, program: &str) -> String {
     let is_typed = |line: &&str| !(line.contains("{file}") && program.starts_with("helm "));
     let examples = examples.split('\n').filter(is_typed).collect::<Vec<_>>().join("\n");
@@ -98,7 +98,7 @@ fn parse(program: &str, mut words: &[OsString]) -> Parsed {
         grammar = grammar.args(shared());
     }
     let mut matches = grammar.try_get_matches_from_mut(words)?;
-    // Where a flag stands before the name of the command, clap has found the command.
+    // If a flag precedes the subcommand name, the loop above stops early and clap resolves the subcommand.
     while let Some((name, inner)) = matches.remove_subcommand() {
         command =
             command.find(&name).ok_or_else(|| grammar.error(ErrorKind::MissingSubcommand, "a command is missing"))?;
@@ -138,9 +138,9 @@ fn execute(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
     if session.is_denied { DENIED } else { OK }
 }
 
-/// Prints what clap says about a call: help on stdout, a mistake on stderr.
+/// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.
 fn explain(mut error: clap::Error) -> u8 {
-    // Every word is listed, and the nearest in spelling can mean the opposite: `inside`, `outside`.
+    // All valid values are listed anyway, and the closest spelling can mean the opposite: `inside`, `outside`.
     error.remove(ContextKind::SuggestedValue);
     // For `lint -f FILE`, this tip would explain how to name a file called `-f`.
     error.remove(ContextKind::Suggested);

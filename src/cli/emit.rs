@@ -1,4 +1,4 @@
-//! What goes to stderr: findings, and hints for people.
+//! Prints diagnostics and hints.
 
 use std::cmp::Reverse;
 
@@ -14,17 +14,17 @@ use crate::values::{self, Input};
 use crate::cli::Caller;
 use crate::cli::{io, language, pages};
 
-/// The most findings that are printed. Only the machine formats of `lint` have no limit.
+/// The maximum number of diagnostics to print. Only the machine-readable formats of `lint` have no limit.
 const LIMIT: usize = 200;
 
-/// One call: the texts that it has read, and how it prints findings and hints.
+/// The state of one invocation: the sources read so far, and the output settings.
 pub(crate) struct Session {
-    /// The texts, in the order in which they were read.
+    /// The source texts, in the order in which they were read.
     pub(crate) sources: Sources,
-    /// What the texts are, as the library takes them.
+    /// The sources that hold values or manifests, in the form that `pipeline` accepts.
     pub(crate) inputs: Vec<Input>,
     pub(crate) caller: Caller,
-    /// True when the call did its job, but exits with 1 because of what it found.
+    /// True if the command completed, but must exit with 1 because of its findings.
     pub(crate) is_denied: bool,
     format: MessageFormat,
     quiet: bool,
@@ -35,13 +35,13 @@ impl Session {
         Self { sources: Sources::new(), inputs: Vec::new(), caller, is_denied: false, format, quiet }
     }
 
-    /// Prints findings to stderr, in the order of their locations.
+    /// Prints diagnostics to stderr, sorted by location.
     pub(crate) fn emit(&self, mut found: Diagnostics) {
         found.sort();
         io::write_stderr(&self.format(&self.translated(cut(found)), io::stderr_is_terminal()));
     }
 
-    /// Returns the sorted findings of `lint` for stdout: grouped by cause as text, and complete in the other formats.
+    /// Formats the sorted findings of `lint` for stdout. Text groups them by cause; the other formats list them all.
     pub(crate) fn lint_report(&self, found: &Diagnostics) -> String {
         let is_for_terminal = io::stdout_is_terminal();
         if self.format != MessageFormat::Text {
@@ -56,7 +56,7 @@ impl Session {
     }
 
     fn translated(&self, found: Diagnostics) -> Diagnostics {
-        // Programs read JSON, and get the same from every user.
+        // JSON is read by programs, so it does not depend on the locale.
         if self.format != MessageFormat::Json && io::language() == Language::Chinese {
             return chinese::findings(&found);
         }
@@ -79,7 +79,7 @@ impl Session {
         text.replace(documents::is_stand_in, "\u{fffd}")
     }
 
-    /// Prints the findings of a report and returns its result; with an error among them the findings are the result.
+    /// Prints the diagnostics of a successful report and returns its value. A failed report is returned as `Err`.
     pub(crate) fn take<T>(&self, report: Report<T>) -> Result<T, Diagnostics> {
         match report.value {
             Some(value) if !report.diagnostics.has_errors() => {
@@ -92,35 +92,35 @@ impl Session {
         }
     }
 
-    /// Prints a hint in the language of the user, unless hints are unwanted.
+    /// Prints already translated text to stderr, unless `--quiet` is set.
     pub(crate) fn hint(&self, hint: &str) {
         if !self.quiet {
             io::write_stderr(&language::lines(hint));
         }
     }
 
-    /// Prints a line that sums up the result, unless hints are unwanted or a program reads stderr.
+    /// Prints a summary line, unless `--quiet` is set or the message format is machine-readable.
     pub(crate) fn summary(&self, summary: &Sentence) {
         if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
             self.details(&[language::sentence(summary)]);
         }
     }
 
-    /// Prints translated lines that can contain names from the input, unless hints are unwanted.
+    /// Escapes and prints already translated lines, which can contain names from the input, unless `--quiet` is set.
     pub(crate) fn details(&self, lines: &[String]) {
         if !self.quiet {
             io::write_stderr(&lines.iter().map(|line| one_line(line) + "\n").collect::<String>());
         }
     }
 
-    /// Prints a hint where a person can read it: on a terminal.
+    /// Like [`Self::hint`], but only if stderr is a terminal.
     pub(crate) fn hint_on_terminal(&self, hint: &str) {
         if io::stderr_is_terminal() {
             self.hint(hint);
         }
     }
 
-    /// Prints what a person does next, on a terminal; commands in it stay as they are.
+    /// Prints the next steps in the user's language, if stderr is a terminal and `--quiet` is not set.
     pub(crate) fn next_steps(&self, steps: impl FnOnce(Language) -> String) {
         if !self.quiet && io::stderr_is_terminal() {
             io::write_stderr(&steps(io::language()));
@@ -128,7 +128,7 @@ impl Session {
     }
 }
 
-/// Returns as many findings as are worth printing, errors before others, with the number of those left out.
+/// Limits the list to the most severe diagnostics, and appends one that counts the omitted ones.
 fn cut(found: Diagnostics) -> Diagnostics {
     let total = found.iter().count();
     if total <= LIMIT {

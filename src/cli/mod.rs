@@ -1,6 +1,6 @@
-//! The command line: arguments and files in, text and an exit code out.
+//! The command line: reads arguments and files, writes output, and returns an exit code.
 //!
-//! **Invariant:** it holds no knowledge of RocketMQ or Kubernetes; it reads, calls the rest of the library and writes.
+//! **Invariant:** this module has no RocketMQ or Kubernetes logic. It only does I/O around calls to the library.
 
 mod args;
 mod commands;
@@ -16,30 +16,30 @@ use std::process::ExitCode;
 pub use args::run;
 pub use io::{Sealed, seal};
 
-/// The name that plugin.yaml gives the plugin of Helm.
+/// The name of the Helm plugin in plugin.yaml.
 const HELM_PLUGIN: &str = "rmq";
-/// The name under which Helm, which gives no arguments, starts the program on a stream of manifests.
+/// The executable name that implies `post-render`. Helm starts a post-renderer without arguments.
 const POST_RENDERER: &str = "rmq-post-renderer";
 const POST_RENDER: &str = "post-render";
 
-/// The caller of the program.
+/// How the program was invoked: directly, or as a kubectl or Helm plugin.
 #[derive(Clone, Debug, Default)]
 pub struct Caller {
-    /// What is typed to call the program: `rmq`, `kubectl rmq`, `helm rmq`.
+    /// The command that the user types: `rmq`, `kubectl rmq` or `helm rmq`.
     pub program: String,
-    /// The namespace that Helm hands over; nothing when Helm is not the caller.
+    /// The value of `HELM_NAMESPACE`; `None` if Helm is not the caller.
     pub helm_namespace: Option<String>,
 }
 
 impl Caller {
-    /// Helm, for its plugin of this name.
+    /// Describes an invocation as the Helm plugin with this name.
     pub fn helm(plugin: &str) -> Self {
         let namespace = io::variable("HELM_NAMESPACE").map(|namespace| namespace.to_string_lossy().into_owned());
         Self { program: format!("helm {plugin}"), helm_namespace: namespace }
     }
 }
 
-/// Runs the call of this process.
+/// Runs the command given by the arguments of this process.
 pub fn main() -> ExitCode {
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if name(words.first()) == Some(POST_RENDERER) && words.get(1).is_none_or(|word| word != POST_RENDER) {
@@ -49,12 +49,11 @@ pub fn main() -> ExitCode {
     ExitCode::from(run(&words, caller))
 }
 
-/// Returns the name of the executable.
 fn name(word: Option<&OsString>) -> Option<&str> {
     word.and_then(|word| Path::new(word).file_stem()).and_then(|stem| stem.to_str())
 }
 
-/// Tells by the environment that Helm called, by the name of the executable that kubectl did.
+/// Detects Helm from the environment, and kubectl from the name of the executable.
 fn caller(word: Option<&OsString>) -> Caller {
     if io::variable("HELM_PLUGIN_NAME").is_some_and(|name| name == HELM_PLUGIN) {
         return Caller::helm(HELM_PLUGIN);

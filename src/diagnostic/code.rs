@@ -1,16 +1,18 @@
-//! The codes of findings: permanent, never used again for something else.
+//! Diagnostic codes. A code is stable, and is never reused for a different problem.
 //!
-//! Blocks: 0xx the input of `rmq` itself, 1xx any manifest, 2xx name server, 3xx broker, 4xx controller and peers,
+//! Ranges: 0xx the input of `rmq`, 1xx any manifest, 2xx name server, 3xx broker, 4xx controller and peers,
 //! 5xx proxy and listeners, 6xx storage, 7xx security, 8xx upgrade.
+//!
+//! The doc comment of each code is output: `rmq explain` prints it, and it is the key in i18n/chinese/codes.txt.
 
 use std::fmt;
 
-/// A permanent code with its readable name.
+/// A stable code with its readable name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Code {
-    /// The number behind `RMQ`, printed with three digits.
+    /// The number after `RMQ`, printed with three digits.
     pub number: u16,
-    /// The name: kebab case, it names the flaw.
+    /// The name of the problem, in kebab case.
     pub name: &'static str,
 }
 
@@ -33,7 +35,7 @@ macro_rules! codes {
 }
 
 codes! {
-    /// The codes of block 0xx, each with what it means.
+    /// The codes of the range 0xx, each with its description.
     INPUT_CODES:
     /// The text is not YAML as Kubernetes reads it.
     INVALID_YAML = 1 "invalid-yaml";
@@ -148,7 +150,7 @@ codes! {
 }
 
 codes! {
-    /// The codes of block 1xx, each with what it means.
+    /// The codes of the range 1xx, each with its description.
     MANIFEST_CODES:
     /// The kind of the object has no field of this name.
     UNKNOWN_FIELD = 101 "unknown-field";

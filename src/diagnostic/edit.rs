@@ -1,20 +1,20 @@
-//! What a finding tells to set, as a change that a program can make.
+//! Machine-readable fixes, derived from the help text of a diagnostic.
 
 use serde::Serialize;
 
 use super::Diagnostic;
 
-/// A value of the values file that mends a finding.
+/// A change to the values file that fixes a diagnostic.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Edit<'a> {
-    /// The field: `broker.replicas`.
+    /// The field path, such as `broker.replicas`.
     pub field: &'a str,
-    /// What it is set to.
+    /// The new value.
     pub value: serde_json::Value,
 }
 
 impl Diagnostic {
-    /// Returns what the help tells to set: it begins with ``set `FIELD: VALUE` `` then.
+    /// Returns the fix, if the help starts with ``set `FIELD: VALUE` ``.
     pub fn edit(&self) -> Option<Edit<'_>> {
         let (said, _) = self.help.as_deref()?.strip_prefix("set `")?.split_once('`')?;
         let (field, value) = said.split_once(": ")?;

@@ -1,8 +1,9 @@
-//! What `rmq` says about its input: coded findings with a place, a reason and a way out.
+//! Diagnostics about the input, each with a code, a location, notes and help.
 //!
-//! The diagnostic is plain data; the formats that print it live at the edges and in `output`.
+//! A diagnostic is plain data. The `output` module and the front ends format it.
 //!
-//! **Invariant:** a message never holds a value that the field table marks as secret, nor quotes one that looks like it.
+//! **Invariant:** a message never contains a value that the values schema marks as secret, and never quotes a value
+//! that looks like a secret.
 
 pub mod code;
 mod edit;
@@ -27,53 +28,53 @@ use crate::diagnostic::source::Location;
 use crate::macros::words;
 
 words! {
-    /// How grave a finding is; messages begin with its word.
+    /// The severity of a diagnostic.
     Severity {
-        /// Worth knowing; nothing has to change.
+        /// Advice; no change is required.
         Info = "info",
-        /// The result is given, but it will hurt in some situation.
+        /// The command produces its result, but the result has a risk.
         Warning = "warning",
-        /// The job cannot be done with this input.
+        /// The command cannot succeed with this input.
         Error = "error",
     }
 }
 
-/// A second place that explains a finding.
+/// A secondary location that explains a diagnostic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
-    /// Where.
+    /// The source range that the label points at.
     pub location: Location,
-    /// What is there: a few words.
+    /// A short description of that range.
     pub text: String,
 }
 
-/// One finding about the input.
+/// An error, warning or info about the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
-    /// The permanent code: callers match on it, never on the message.
+    /// The stable code. Callers match on the code, never on the message.
     pub code: Code,
-    /// How grave it is.
+    /// The severity.
     pub severity: Severity,
-    /// One thought: present tense, lower-case start, no final period, names in backticks.
+    /// A single statement in the present tense: lower-case start, no final period, names in backticks.
     pub message: String,
-    /// The place that caused it; absent when nothing in the input did.
+    /// The primary location; `None` if the cause is not in the input.
     pub location: Option<Location>,
-    /// The field, as the API server prints paths: `spec.template.spec.containers[0].image`.
+    /// The field path, in the API server's notation: `spec.template.spec.containers[0].image`.
     pub path: Option<String>,
-    /// Further places.
+    /// Secondary locations.
     pub labels: Vec<Label>,
-    /// Facts behind the finding, one sentence each.
+    /// Background information, one sentence per note.
     pub notes: Vec<String>,
-    /// The way out: one imperative sentence or a "did you mean".
+    /// How to fix the problem: one imperative sentence, or a "did you mean" suggestion.
     pub help: Option<String>,
-    /// True when the source holds a secret at these places: a format may print where they are, never the line itself.
+    /// True if the source has a secret at these locations. Output formats may print the position, but not the line.
     pub secret: bool,
-    /// What stands in the texts above, with its gaps.
+    /// The templates and arguments of the message, labels, notes and help, for translation.
     pub said: Vec<Sentence>,
 }
 
 impl Diagnostic {
-    /// Returns a finding with this severity and nothing else yet.
+    /// Creates a diagnostic without location, notes or help.
     pub fn new(severity: Severity, code: Code, message: impl Into<Sentence>) -> Self {
         let message = message.into();
         Self {
@@ -90,22 +91,22 @@ impl Diagnostic {
         }
     }
 
-    /// Returns an error.
+    /// Creates an error.
     pub fn error(code: Code, message: impl Into<Sentence>) -> Self {
         Self::new(Severity::Error, code, message)
     }
 
-    /// Returns a warning.
+    /// Creates a warning.
     pub fn warning(code: Code, message: impl Into<Sentence>) -> Self {
         Self::new(Severity::Warning, code, message)
     }
 
-    /// Returns an info.
+    /// Creates an info diagnostic.
     pub fn info(code: Code, message: impl Into<Sentence>) -> Self {
         Self::new(Severity::Info, code, message)
     }
 
-    /// Sets the place.
+    /// Sets the primary location.
     #[must_use]
     pub fn at(mut self, location: impl Into<Option<Location>>) -> Self {
         self.location = location.into();
@@ -119,7 +120,7 @@ impl Diagnostic {
         self
     }
 
-    /// Adds a second place, when it is known.
+    /// Adds a secondary location. Does nothing if `location` is `None`.
     #[must_use]
     pub fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Sentence>) -> Self {
         if let Some(location) = location.into() {
@@ -129,7 +130,7 @@ impl Diagnostic {
         self
     }
 
-    /// Adds a fact behind the finding.
+    /// Adds a note.
     #[must_use]
     pub fn note(mut self, note: impl Into<Sentence>) -> Self {
         let note = self.say(note);
@@ -137,14 +138,14 @@ impl Diagnostic {
         self
     }
 
-    /// Sets the way out.
+    /// Sets the help text.
     #[must_use]
     pub fn help(mut self, help: impl Into<Sentence>) -> Self {
         self.help = Some(self.say(help));
         self
     }
 
-    /// Says something else of the same.
+    /// Replaces the message.
     #[must_use]
     pub fn say_instead(mut self, message: impl Into<Sentence>) -> Self {
         self.message = self.say(message);
@@ -158,7 +159,7 @@ impl Diagnostic {
         english
     }
 
-    /// Forbids every format to print the lines of its places.
+    /// Prevents all output formats from printing the source lines of this diagnostic.
     #[must_use]
     pub fn secret(mut self) -> Self {
         self.secret = true;
@@ -166,7 +167,7 @@ impl Diagnostic {
     }
 }
 
-/// An ordered list of findings.
+/// An ordered list of diagnostics.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Diagnostics {
     list: Vec<Diagnostic>,
@@ -178,37 +179,37 @@ impl Diagnostics {
         Self::default()
     }
 
-    /// Adds a finding.
+    /// Appends a diagnostic.
     pub fn push(&mut self, diagnostic: Diagnostic) {
         self.list.push(diagnostic);
     }
 
-    /// Adds all findings of another list.
+    /// Appends all diagnostics of another list.
     pub fn extend(&mut self, other: Self) {
         self.list.extend(other.list);
     }
 
-    /// Returns true when at least one finding is an error.
+    /// Returns true if at least one diagnostic is an error.
     pub fn has_errors(&self) -> bool {
         self.list.iter().any(|diagnostic| diagnostic.severity == Severity::Error)
     }
 
-    /// Returns true when there is no finding.
+    /// Returns true if the list is empty.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
 
-    /// Keeps the findings of which this is true.
+    /// Keeps only the diagnostics that match the predicate.
     pub fn retain(&mut self, is_kept: impl Fn(&Diagnostic) -> bool) {
         self.list.retain(is_kept);
     }
 
-    /// Returns the findings in order.
+    /// Iterates over the diagnostics in order.
     pub fn iter(&self) -> impl Iterator<Item = &Diagnostic> {
         self.list.iter()
     }
 
-    /// Orders by source, offset and code, and drops exact repetitions.
+    /// Sorts by source, offset and code, and removes exact duplicates.
     pub fn sort(&mut self) {
         self.list.sort_by(|a, b| (a.location, a.code.number, &a.message).cmp(&(b.location, b.code.number, &b.message)));
         self.list.dedup();
@@ -227,32 +228,32 @@ impl FromIterator<Diagnostic> for Diagnostics {
     }
 }
 
-/// A result beside the findings that were made on the way to it.
+/// The result of an operation, with the diagnostics that the operation reported.
 #[derive(Clone, Debug, Default)]
 pub struct Report<T> {
-    /// The result, or nothing when an error made it impossible.
+    /// The result; `None` if an error prevented it.
     pub value: Option<T>,
-    /// The findings.
+    /// The errors, warnings and infos.
     pub diagnostics: Diagnostics,
 }
 
 impl<T> Report<T> {
-    /// Returns a result without findings.
+    /// Creates a successful report without diagnostics.
     pub fn done(value: T) -> Self {
         Self { value: Some(value), diagnostics: Diagnostics::new() }
     }
 
-    /// Returns findings without a result.
+    /// Creates a report with diagnostics and no result.
     pub fn failed(found: impl Into<Diagnostics>) -> Self {
         Self { value: None, diagnostics: found.into() }
     }
 
-    /// Changes the result, if there is one.
+    /// Maps the result, if there is one.
     pub fn map<U>(self, change: impl FnOnce(T) -> U) -> Report<U> {
         Report { value: self.value.map(change), diagnostics: self.diagnostics }
     }
 
-    /// Goes on from the result, if there is one; what was found before stays.
+    /// Runs the next step on the result, if there is one. The diagnostics of both steps are kept.
     pub fn and_then<U>(self, next: impl FnOnce(T) -> Report<U>) -> Report<U> {
         match self.value {
             Some(value) => next(value).after(self.diagnostics),
@@ -260,25 +261,25 @@ impl<T> Report<T> {
         }
     }
 
-    /// Goes on from the result, if there is one, with what either works or fails.
+    /// Like [`Self::and_then`], for a step that returns a `Result`.
     pub fn try_map<U>(self, next: impl FnOnce(T) -> Result<U, Diagnostics>) -> Report<U> {
         self.and_then(|value| next(value).into())
     }
 
-    /// Returns the same behind other findings.
+    /// Inserts earlier diagnostics before those of this report.
     #[must_use]
     pub fn after(self, mut before: Diagnostics) -> Self {
         before.extend(self.diagnostics);
         Self { value: self.value, diagnostics: before }
     }
 
-    /// Takes the result away when a finding is an error.
+    /// Discards the result if any diagnostic is an error.
     #[must_use]
     pub fn sound(self) -> Self {
         if self.diagnostics.has_errors() { Self { value: None, ..self } } else { self }
     }
 
-    /// Returns the result and moves the findings to others.
+    /// Returns the result, and appends the diagnostics to another list.
     pub fn take(self, found: &mut Diagnostics) -> Option<T> {
         found.extend(self.diagnostics);
         self.value

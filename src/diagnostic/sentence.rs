@@ -1,7 +1,6 @@
-//! What `rmq` says: a sentence with gaps, and what stands in them.
+//! A user-facing message: an English template with `{}` placeholders, and the arguments that fill them.
 //!
-//! The sentence itself is known in both languages (see [`super::chinese`]). What users have written is in the gaps, and stays
-//! as it is.
+//! The template is the message's key in the Chinese catalogue (`i18n::chinese`). User input goes into the arguments.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -11,21 +10,21 @@ use serde::{Serialize, Serializer};
 
 use crate::diagnostic::redact::{Text, hide, hide_in_quotes};
 
-/// A sentence that was said.
+/// A formatted English message that keeps its template and arguments, so that it can be translated later.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sentence {
     english: Box<str>,
-    /// The sentence with `{}` for each gap; nothing when it has none.
+    /// `None` if the message was created from plain text.
     template: Option<&'static str>,
     gaps: Box<[Gap]>,
 }
 
-/// What stands in a gap.
+/// The argument for one placeholder of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Gap {
-    /// Names, numbers, and whatever users have written.
+    /// A name, a number or user input.
     Text(String),
-    /// A sentence again.
+    /// A nested message.
     Sentence(Sentence),
 }
 
@@ -33,7 +32,7 @@ pub enum Gap {
 const SUGGESTION: &str = "did you mean `{}`?";
 
 impl Sentence {
-    /// Fills the gaps of a sentence; a secret between backticks is masked.
+    /// Formats a template with its arguments. Secrets between backticks are masked.
     pub fn new(template: &'static str, gaps: Vec<Gap>) -> Self {
         let mut pieces = template.split("{}");
         let mut english = pieces.next().unwrap_or_default().to_owned();
@@ -48,7 +47,7 @@ impl Sentence {
             english += piece;
             filled.push(gap);
         }
-        // A name and its secret can stand in two gaps.
+        // A key and its secret value can be in different arguments. Such a message keeps only its masked text.
         let hidden = hide_in_quotes(&english);
         if hidden == english {
             Self { english: english.into(), template: Some(template), gaps: filled.into() }
@@ -57,7 +56,7 @@ impl Sentence {
         }
     }
 
-    /// Returns the sentence that proposes the correct spelling of a name.
+    /// Returns the "did you mean" message for a misspelt name.
     pub(crate) fn suggestion(name: &str) -> Self {
         Self::new(SUGGESTION, vec![Gap::Text(name.to_owned())])
     }
@@ -66,17 +65,17 @@ impl Sentence {
         self.template == Some(SUGGESTION)
     }
 
-    /// Returns the sentence with `{}` for each gap.
+    /// Returns the template, with `{}` for each argument.
     pub fn template(&self) -> &str {
         self.template.unwrap_or(&self.english)
     }
 
-    /// Returns the sentence in English.
+    /// Returns the formatted English text.
     pub fn as_str(&self) -> &str {
         &self.english
     }
 
-    /// Returns what stands in the gaps.
+    /// Returns the arguments, in the order of the placeholders.
     pub fn gaps(&self) -> &[Gap] {
         &self.gaps
     }
@@ -105,7 +104,7 @@ impl AsRef<str> for Sentence {
     }
 }
 
-/// Programs compare it with texts: some fields had a `String` in the first release.
+/// Keeps comparisons with string literals compiling for the public fields that the first release typed as `String`.
 impl PartialEq<&str> for Sentence {
     fn eq(&self, other: &&str) -> bool {
         self.as_str() == *other
@@ -130,7 +129,7 @@ impl From<String> for Sentence {
     }
 }
 
-/// Lets a sentence be made of a text without gaps.
+/// Implements `From` for string types. The resulting message has no arguments.
 macro_rules! made_of {
     ($($text:ty),+) => {$(
         impl From<$text> for Sentence {
@@ -155,7 +154,7 @@ impl From<&Self> for Sentence {
     }
 }
 
-/// Tells a sentence from all else that can stand in a gap: where both traits fit, the compiler takes the first.
+/// Wraps a macro argument. Method resolution then prefers the impl for nested messages to the one for `Display`.
 #[doc(hidden)]
 pub struct Put<T>(pub T);
 
@@ -187,7 +186,9 @@ impl<T: fmt::Display> PutText for &Put<&T> {
     }
 }
 
-/// Returns a sentence with these in its gaps. It must stand in src/i18n/chinese, too; a test names those that do not.
+/// Creates a message from a template and its arguments.
+///
+/// The template needs an entry in the catalogue in src/i18n/chinese; tests/chinese.rs lists the missing ones.
 macro_rules! say {
     ($template:literal $(, $gap:expr)* $(,)?) => {
         $crate::diagnostic::Sentence::new($template, vec![$({

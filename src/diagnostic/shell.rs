@@ -1,6 +1,6 @@
-//! Words of commands that a person copies into a shell.
+//! Quotes arguments in commands that users copy into a shell.
 
-/// Returns the word as a POSIX shell reads it back.
+/// Quotes a string for a POSIX shell, unless it has only safe characters.
 pub fn shell_word(word: &str) -> String {
     let plain = |character: char| character.is_ascii_alphanumeric() || "/:.-_@%+=,".contains(character);
     if !word.is_empty() && word.chars().all(plain) {

@@ -1,10 +1,10 @@
-//! The texts that `rmq` was given, and places in them.
+//! Source texts, and locations in them.
 //!
-//! Every fact that is read from a text keeps a [`Location`], so that a message can point at it.
+//! Every value that is read from a source keeps its [`Location`], so that a diagnostic can point at it.
 //!
-//! **Invariant:** nothing here reads a file; an edge reads and hands over the text with its name.
+//! **Invariant:** this module never reads a file. The front end reads it, and adds the text with its name.
 
-/// The number of a text in its [`Sources`].
+/// The index of a source in its [`Sources`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SourceId(u32);
 
@@ -14,34 +14,34 @@ impl SourceId {
     }
 }
 
-/// A range of bytes in one text, end excluded.
+/// A half-open byte range in one source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Span {
-    /// The first byte.
+    /// The offset of the first byte.
     pub start: u32,
-    /// The byte after the last one; equal to `start` for an empty span.
+    /// The offset after the last byte; equal to `start` for an empty span.
     pub end: u32,
 }
 
 impl Span {
-    /// Returns the span from `start` to `end`; offsets past 4 GiB are cut to that size.
+    /// Creates the span from `start` to `end`. Offsets above 4 GiB are clamped.
     pub fn new(start: usize, end: usize) -> Self {
         let cut = |offset: usize| u32::try_from(offset).unwrap_or(u32::MAX);
         Self { start: cut(start), end: cut(end) }
     }
 
-    /// Returns the span as a range that slices can be taken with.
+    /// Returns the span as a range for slicing.
     pub fn range(self) -> std::ops::Range<usize> {
         self.start as usize..self.end as usize
     }
 }
 
-/// A span in a given text.
+/// A span in a specific source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Location {
-    /// The text.
+    /// The source that contains the span.
     pub source: SourceId,
-    /// The bytes in it.
+    /// The byte range in the source.
     pub span: Span,
 }
 
@@ -54,21 +54,21 @@ pub fn in_order(places: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
     numbered.into_iter().map(|[.., number]| number).collect()
 }
 
-/// A printed position: line and column, both counted from 1, the column in characters.
+/// A 1-based line and column. The column counts characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
-    /// The line.
+    /// The line number.
     pub line: usize,
-    /// The character in the line.
+    /// The column number.
     pub column: usize,
 }
 
-/// One text with the name under which messages show it: a path, `<stdin>`, `--set[0]`.
+/// An input text with its name.
 #[derive(Clone, Debug)]
 pub struct Source {
-    /// The name.
+    /// The name that diagnostics show: a path, `<stdin>` or `--set[0]`.
     pub name: String,
-    /// The whole text.
+    /// The complete text.
     pub text: String,
 }
 
@@ -85,7 +85,7 @@ impl Source {
     }
 }
 
-/// The places of all lines of a text, for whoever asks for many positions in it.
+/// An index of the line starts in a source, for looking up many positions.
 #[derive(Clone, Debug)]
 pub struct Lines<'a> {
     text: &'a str,
@@ -93,14 +93,14 @@ pub struct Lines<'a> {
 }
 
 impl<'a> Lines<'a> {
-    /// Counts the lines of a text.
+    /// Builds the index for a source.
     pub fn of(source: &'a Source) -> Self {
         let text = source.text.as_str();
         let starts = std::iter::once(0).chain(text.match_indices('\n').map(|(newline, _)| newline + 1)).collect();
         Self { text, starts }
     }
 
-    /// Returns what [`Source::position`] returns.
+    /// Returns the same result as [`Source::position`], by binary search.
     pub fn position(&self, offset: u32) -> Position {
         let end = self.text.floor_char_boundary(offset as usize);
         let line = self.starts.partition_point(|start| *start <= end);
@@ -109,7 +109,7 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// All texts of one call, in the order in which they were given.
+/// All sources of one invocation, in the order in which they were added.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
     list: Vec<Source>,
@@ -121,34 +121,34 @@ impl Sources {
         Self::default()
     }
 
-    /// Keeps a text and returns its number.
+    /// Adds a source and returns its ID.
     pub fn add(&mut self, name: impl Into<String>, text: impl Into<String>) -> SourceId {
         let id = SourceId(u32::try_from(self.list.len()).unwrap_or(u32::MAX));
         self.list.push(Source { name: name.into(), text: text.into() });
         id
     }
 
-    /// Returns the text with this number; it is empty for a number from another list.
+    /// Returns the text of a source, or an empty string if the ID is unknown.
     pub fn text(&self, id: SourceId) -> &str {
         self.get(id).map_or("", |source| &source.text)
     }
 
-    /// Returns the text with this number and its name, if it is one of this list.
+    /// Returns a source, or `None` if the ID is unknown.
     pub fn get(&self, id: SourceId) -> Option<&Source> {
         self.list.get(id.index())
     }
 
-    /// Returns the numbers of all texts.
+    /// Iterates over the IDs of all sources.
     pub fn ids(&self) -> impl Iterator<Item = SourceId> + use<> {
         (0..self.list.len()).map(|number| SourceId(u32::try_from(number).unwrap_or(u32::MAX)))
     }
 
-    /// Returns the texts in order.
+    /// Iterates over the sources in order.
     pub fn iter(&self) -> impl Iterator<Item = &Source> {
         self.list.iter()
     }
 
-    /// Returns the bytes of a location, or nothing when it lies outside the text.
+    /// Returns the text at a location, or `None` if the location is out of bounds.
     pub fn slice(&self, location: Location) -> Option<&str> {
         self.get(location.source)?.text.get(location.span.range())
     }

@@ -1,8 +1,8 @@
-//! The nearest known name for a "did you mean".
+//! Finds the closest known name for a "did you mean" suggestion.
 
-/// Returns the candidate that is most like `word`, if one is near enough to be a slip of the keyboard.
+/// Returns the candidate that is closest to `word`, if it is close enough for `word` to be a typo.
 ///
-/// Case counts half, a swap of neighbours counts once, and at most a third of the word may differ.
+/// A case change counts as half an edit, and a transposition as one. At most a third of the word may differ.
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let limit = (word.chars().count() * 2 / 3).clamp(2, 8);
     candidates

@@ -1,9 +1,9 @@
-//! The languages in which `rmq` explains itself.
+//! The output languages, and text that carries its own translation.
 
 use crate::macros::words;
 
 words! {
-    /// A language of the pages.
+    /// An output language.
     Language {
         /// English.
         English = "en",
@@ -12,7 +12,7 @@ words! {
     }
 }
 
-/// A text in English and in Chinese; `{}` stands for what is filled in.
+/// A text in English and in Chinese, with `{}` placeholders. It needs no catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Said(pub &'static str, pub &'static str);
 
@@ -22,7 +22,7 @@ impl Said {
         language.pick(self.0, self.1)
     }
 
-    /// Returns the text with its gaps filled. Braces in the given texts are not gaps.
+    /// Returns the text with its placeholders replaced by `args`. Braces inside an argument are kept as they are.
     pub fn with(self, language: Language, given: &[&str]) -> String {
         let mut pieces = self.text(language).split("{}");
         let mut text: String = pieces.next().into_iter().collect();
@@ -34,7 +34,7 @@ impl Said {
 }
 
 impl Language {
-    /// Returns the first text in English and the second in Chinese.
+    /// Selects the argument for this language. Use it for data that has both languages, and [`Said`] for literals.
     pub fn pick<'a>(self, english: &'a str, chinese: &'a str) -> &'a str {
         match self {
             Self::English => english,

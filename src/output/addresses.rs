@@ -1,4 +1,4 @@
-//! The addresses of a cluster: as a table, as CSV or JSON, and as lines for firewalld.
+//! Formats the addresses of a cluster as tables, CSV, JSON or firewalld commands.
 
 use crate::diagnostic::say;
 use serde::Serialize;
@@ -9,8 +9,7 @@ use crate::clients::addresses::{Address, AtNode};
 
 const NOBODY: &str = "-";
 
-/// Returns two tables for people, one for inside and one for outside, and below them the lines that test what can be
-/// reached from outside.
+/// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
 pub fn table(addresses: &[Address], translate: Translate) -> String {
     let say = sayer(translate);
     let suffix = common_domain(addresses);
@@ -41,7 +40,7 @@ fn outside(address: &Address, say: impl Fn(&str) -> String) -> Option<[String; 5
     Some([address.component.to_owned(), outside, at, say(address.source), say(address.purpose)])
 }
 
-/// Returns what all hosts inside end in, from a dot on.
+/// Returns the longest domain suffix that all in-cluster hosts share, including its leading dot.
 fn common_domain(addresses: &[Address]) -> String {
     let hosts = addresses.iter().filter_map(|address| Some(address.inside.rsplit_once(':')?.0));
     let common = |known: String, host: &str| {
@@ -55,12 +54,11 @@ fn common_domain(addresses: &[Address]) -> String {
     hosts.fold(first.to_owned(), common)
 }
 
-/// Returns a function that translates a line and escapes it for a terminal or a shell comment.
 pub(super) fn sayer(translate: Translate) -> impl Fn(&str) -> String + Copy {
     move |english| one_line(translate(english).as_deref().unwrap_or(english))
 }
 
-/// Returns aligned columns below their titles.
+/// Formats a table with aligned columns.
 pub(super) fn columns<const N: usize>(titles: [String; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<[String; N]> =
         std::iter::once(titles).chain(rows.map(|row| row.map(|cell| one_line(&cell)))).collect();
@@ -71,13 +69,13 @@ pub(super) fn columns<const N: usize>(titles: [String; N], rows: impl Iterator<I
         let cells: Vec<String> = row.iter().zip(&widths).map(pad).collect();
         cells.join("  ").trim_end().to_owned() + "\n"
     };
-    // Behind one load balancer there can be several processes.
+    // Several Pods can share one load balancer, which produces identical rows.
     let mut lines: Vec<String> = rows.iter().map(line).collect();
     lines.dedup();
     lines.concat()
 }
 
-/// Returns how many columns of a terminal a text takes: Chinese characters take two.
+/// Returns the width of a text in terminal columns. Chinese characters are two columns wide.
 fn shown(text: &str) -> usize {
     text.chars().map(|letter| if letter < '\u{2e80}' { 1 } else { 2 }).sum()
 }
@@ -93,7 +91,7 @@ fn tests(addresses: &[Address]) -> String {
     tests.into_iter().flat_map(|test| ["  ".to_owned(), one_line(test), "\n".to_owned()]).collect()
 }
 
-/// Returns comma-separated values with a head line, as RFC 4180 has them but for the line ends.
+/// Returns CSV with a header line. The format follows RFC 4180, except that lines end in LF.
 pub fn csv(addresses: &[Address]) -> String {
     let head = "component,name,inside,outside,node,node address,from,for,test\n".to_owned();
     addresses.iter().fold(head, |text, address| text + &record(address))
@@ -124,7 +122,7 @@ pub fn json(addresses: &[Address]) -> String {
     json::document(&All { addresses })
 }
 
-/// Returns shell lines for firewalld, node by node; a comment when no node has a port to open.
+/// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
 pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
     let say = sayer(translate);
     let mut nodes: Vec<(&AtNode, Vec<&Address>)> = Vec::new();
@@ -140,7 +138,7 @@ pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
     nodes.iter().map(|(node, addresses)| zone(node, addresses, say)).collect::<Vec<_>>().join("\n")
 }
 
-/// Load balancers are left out: they have no firewalld.
+/// Skips load balancers, which do not run firewalld.
 fn at_node(address: &Address) -> Option<(&Address, &AtNode)> {
     address.node.as_ref().filter(|node| node.is_node).map(|node| (address, node))
 }

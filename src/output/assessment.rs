@@ -28,7 +28,7 @@ const NOT_COMPARED: Said = Said(
 );
 const GUIDE: Said = Said("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
 
-/// The most objects or changes that text and Markdown list under one heading. JSON lists all.
+/// The maximum number of objects or changes under one heading in text and Markdown. JSON lists all of them.
 const MAX_LISTED: usize = 10;
 const MAX_NOT_ASSESSED: usize = 50;
 
@@ -37,7 +37,7 @@ fn translated(sentence: &Sentence, language: Language) -> String {
     one_line(text.as_deref().unwrap_or(sentence))
 }
 
-/// Returns a sentence with a full stop.
+/// Translates a message and ends it with a period.
 fn sentence(sentence: &Sentence, language: Language) -> String {
     let text = translated(sentence, language);
     if text.ends_with(['.', '。']) { text } else { text + language.pick(".", "。") }
@@ -153,7 +153,7 @@ pub fn text(assessment: &Assessment, language: Language) -> String {
     paragraphs.join("\n\n") + "\n"
 }
 
-/// Returns the assessment as a comment for a pull request.
+/// Returns the assessment as Markdown, for a pull request comment.
 pub fn markdown(assessment: &Assessment, language: Language) -> String {
     let mark = match assessment.plan.effects.first().map(|effect| effect.severity) {
         Some(Severity::Refused | Severity::Unread | Severity::Loss) => "🛑",
@@ -172,7 +172,7 @@ pub fn markdown(assessment: &Assessment, language: Language) -> String {
     paragraphs.join("\n\n") + "\n"
 }
 
-/// Returns JSON: the fields of [`Assessment`], with the worst severity and the first line.
+/// Returns the fields of [`Assessment`] as JSON, with the highest severity and the summary line.
 pub fn json(assessment: &Assessment) -> String {
     #[derive(serde::Serialize)]
     struct Answer<'a> {

@@ -1,17 +1,17 @@
-//! Findings as one line each: `file:line:column: error[RMQ010] message`.
+//! Formats each diagnostic as one line: `file:line:column: error[RMQ010] message`.
 
 use super::one_line;
 use super::positions::Positions;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 
-/// Returns one line for each finding; one without a place begins with `rmq`.
+/// Returns one line per diagnostic. A diagnostic without a location starts with `rmq`.
 pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
     let positions = Positions::new(sources, diagnostics);
     diagnostics.iter().map(|diagnostic| line(&positions, diagnostic, &diagnostic.message)).collect()
 }
 
-/// Returns the line of one finding, with its message in any language.
+/// Formats one diagnostic with `message`, which may be a translation.
 pub(super) fn line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: &str) -> String {
     let place = positions.get(diagnostic.location);
     let place = place.map_or("rmq".to_owned(), |(name, at)| format!("{}:{}:{}", one_line(name), at.line, at.column));

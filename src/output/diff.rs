@@ -1,14 +1,14 @@
-//! What changed in a text, as a unified diff for a person: it is no patch, as secrets are masked.
+//! Formats a unified diff for review. It cannot be applied as a patch, because secrets are masked.
 
 use similar::TextDiff;
 
 use super::escape::visible;
 use crate::diagnostic::redact::{Text, hide};
 
-/// Lines around each change.
+/// The number of context lines around each change.
 const CONTEXT: usize = 3;
 
-/// Returns the changes between two texts of this name; nothing when they are the same.
+/// Returns the diff between two versions of the file `name`. It is empty if they are equal.
 pub fn unified(name: &str, before: &str, after: &str) -> String {
     let diff = TextDiff::from_lines(before, after);
     let name = super::one_line(name);

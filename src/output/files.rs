@@ -1,26 +1,26 @@
-//! The files of `--output-dir`: one for each object.
+//! The files of `--output-dir`: one per object.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::manifest;
 use crate::render::Rendered;
 
-/// Longer names are cut: file systems take 255 bytes, and a temporary name needs some of them.
+/// Longer names are truncated. File systems allow 255 bytes, and suffixes need some of them.
 const LONGEST: usize = 200;
 
-/// A file that is to be written.
+/// A file to write.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ManifestFile {
-    /// The name, without folder.
+    /// The file name, without a directory.
     pub name: String,
-    /// What is in it.
+    /// The content of the file.
     pub text: String,
 }
 
 /// Returns a file `KIND-NAME.yaml` for each object, in order.
 ///
-/// Objects whose names would be equal on some file system carry their namespace and API group behind a `_`, and a number if
-/// that does not tell them apart.
+/// If names collide, ignoring case, the namespace and API group are appended after a `_`. If they still collide, a
+/// number is appended.
 pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
     let short: Vec<String> = objects.iter().map(short_name).collect();
     let mut uses: BTreeMap<String, usize> = BTreeMap::new();
@@ -51,7 +51,7 @@ fn unique(name: String, taken: &mut BTreeSet<String>) -> String {
     free.unwrap_or(name) + ".yaml"
 }
 
-/// Returns the name with everything replaced that some file system refuses.
+/// Truncates a name, and replaces every character that some file system rejects.
 fn safe(name: &str) -> String {
     let allowed = |character: char| character.is_ascii_alphanumeric() || matches!(character, '-' | '.' | '_');
     name.chars().take(LONGEST).map(|character| if allowed(character) { character } else { '_' }).collect()
@@ -61,7 +61,7 @@ fn safe(name: &str) -> String {
 pub(super) mod testing {
     use crate::render::{Component, Rendered};
 
-    /// Returns an object of which only the name matters.
+    /// Returns a minimal object with this type and name.
     pub(crate) fn object(api_version: &'static str, kind: &'static str, name: &str) -> Rendered {
         Rendered {
             template: "test.yaml",

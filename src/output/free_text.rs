@@ -12,10 +12,10 @@ use crate::rocketmq::keys::{ConfigFile, versions_with};
 /// Keys that hold free text in values or manifests, besides those of [`is_free_text`].
 const MORE_FREE_TEXT: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];
 
-/// The findings about Corefiles and hosts files, which are not secret and unreadable when masked.
+/// The codes for Corefiles and hosts files. These files are not secret, and would be unreadable if masked.
 const DNS_CODES: std::ops::RangeInclusive<u16> = 29..=44;
 
-/// The findings that point into a config file, whatever its line looks like.
+/// The codes whose location is always in a config file, whatever the line looks like.
 const CONFIG_CODES: [u16; 5] = [302, 303, 305, 325, 706];
 
 /// Masks the free text in the excerpts of one finding.
@@ -78,7 +78,7 @@ fn is_below_free_text(before: &str, line: &str) -> bool {
     false
 }
 
-/// Matches RocketMQ's config keys, except those that hold credentials and the few that are also fields of the values.
+/// Matches RocketMQ's config keys, except those that hold credentials and the few that are also fields in the values.
 fn is_config_key(key: &str) -> bool {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
     key.contains(|letter: char| letter.is_ascii_uppercase())

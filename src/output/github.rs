@@ -1,4 +1,4 @@
-//! Findings as GitHub Actions takes them from a log: it shows each at its line of the pull request.
+//! Formats diagnostics as GitHub Actions workflow commands, which annotate the lines of a pull request.
 
 use super::escape::{github_message, github_property};
 use super::positions::Positions;
@@ -6,7 +6,7 @@ use super::with_help;
 use crate::diagnostic::source::Sources;
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 
-/// Returns one command for each finding.
+/// Returns one workflow command per diagnostic.
 pub(crate) fn commands(sources: &Sources, diagnostics: &Diagnostics) -> String {
     let positions = Positions::new(sources, diagnostics);
     diagnostics.iter().map(|diagnostic| command(&positions, diagnostic)).collect()

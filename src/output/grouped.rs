@@ -1,4 +1,4 @@
-//! The lint report for people: one finding for each cause with all its locations, worst first.
+//! Groups lint findings for the text format: one finding per cause with all its locations, most severe first.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::i18n::chinese;
 use crate::i18n::{Language, Said};
 
-/// The most locations that are listed below the first.
+/// The maximum number of additional locations that are listed for one finding.
 const MAX_LISTED: usize = 10;
 
 const ALSO_AT: Said = Said("also at {}", "同样出现在 {}");
@@ -29,7 +29,7 @@ pub(crate) struct Group<'a> {
 pub(crate) fn groups(findings: &Diagnostics) -> Vec<Group<'_>> {
     let (mut groups, mut index) = (Vec::<Group<'_>>::new(), BTreeMap::new());
     for finding in findings.iter() {
-        // A finding without a location has nothing to list below another.
+        // Findings without a location are never grouped, because there is no location to list.
         let alone = finding.location.is_none().then_some(groups.len());
         let key = (finding.code.number, finding.severity, finding.message.as_str(), alone);
         let number = *index.entry(key).or_insert(groups.len());
@@ -42,7 +42,7 @@ pub(crate) fn groups(findings: &Diagnostics) -> Vec<Group<'_>> {
     groups
 }
 
-/// Returns one translated finding for each group, with a note for each further location.
+/// Returns one translated finding per group, with a note for each additional location.
 pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language) -> Diagnostics {
     let listed = groups.iter().flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED)));
     let listed: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
@@ -50,7 +50,7 @@ pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language
     let (positions, mut listed) = (Positions::new(sources, &listed), listed.iter());
     let merge = |group: &Group<'_>| {
         let first = listed.next()?;
-        // The excerpt already shows the field.
+        // Omit the field path if the source excerpt already shows the field.
         let path = first.path.clone().filter(|_| first.secret || first.location.is_none());
         let mut merged = Diagnostic { path, ..first.clone() };
         for other in listed.by_ref().take(group.others.len().min(MAX_LISTED)) {

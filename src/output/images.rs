@@ -1,4 +1,4 @@
-//! The images of a cluster: as a table, and as commands that copy them into a registry of one's own.
+//! Formats the images of a cluster as a table, or as commands that mirror them to a private registry.
 
 use super::addresses::{columns, sayer};
 use super::report::Translate;
@@ -20,7 +20,7 @@ words! {
     }
 }
 
-/// Returns a table of references, whether each can move, and what runs it.
+/// Returns a table of image references, whether each is a tag or a digest, and the components that use it.
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
     let say = sayer(translate);
     let row = |image: &ImageUse| {
@@ -31,7 +31,7 @@ pub fn table(images: &[ImageUse], translate: Translate) -> String {
     columns(["IMAGE", "BY", "USED BY"].map(say), images.iter().map(row))
 }
 
-/// Returns what to know about references that are tags, or nothing when every one is a digest.
+/// Returns a hint on how to pin a mutable tag; `None` if all images are pinned by digest.
 pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
     let moving = images.iter().find(|image| !is_pinned(&image.reference))?;
     let tag = Reference::parse(&moving.reference)?.tag?;
@@ -42,9 +42,9 @@ pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
     ))
 }
 
-/// Returns shell lines that copy every image to `registry`, or without one to where the values look for it.
+/// Returns shell commands that copy every image to `registry`, or by default to the registry in the values.
 ///
-/// Nothing is returned for an image that is already where it should be.
+/// Images whose source and target are the same are skipped.
 pub fn script(images: &[ImageUse], tool: CopyTool, registry: Option<&str>) -> String {
     let mut lines: Vec<String> = images.iter().filter_map(|image| copy(image, tool, registry)).collect();
     lines.dedup();
@@ -65,7 +65,7 @@ fn copy(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Option<Stri
     })
 }
 
-/// skopeo refuses a tag and a digest in one reference; `--preserve-digests` makes the copy the same image or no copy.
+/// skopeo rejects a reference with both a tag and a digest. `--preserve-digests` fails instead of changing the image.
 fn skopeo(from: &str, to: &str) -> String {
     let source = shell_word(&format!("docker://{from}"));
     let target = shell_word(&format!("docker://{to}"));
@@ -82,7 +82,7 @@ fn is_pinned(reference: &str) -> bool {
     reference.contains('@')
 }
 
-/// Returns what to read: the digest if there is one, with the registry written out as `ctr` wants it.
+/// Returns the reference to pull: by digest if there is one, and with an explicit registry, which `ctr` requires.
 fn by_digest(image: &Reference<'_>) -> String {
     match image.digest {
         Some(digest) => format!("{}@{digest}", image.repository()),
@@ -90,7 +90,7 @@ fn by_digest(image: &Reference<'_>) -> String {
     }
 }
 
-/// Returns what to write: the tag, since a digest cannot be given to an image; without a tag one made of the digest.
+/// Returns the reference to push, which must be a tag. For an image that has only a digest, the tag is derived from it.
 fn by_tag(image: &Reference<'_>) -> String {
     let digest = image.digest.map(|digest| digest.replace(':', "-"));
     let tag = image.tag.map(str::to_owned).or(digest).unwrap_or_else(|| "latest".to_owned());

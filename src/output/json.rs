@@ -1,4 +1,4 @@
-//! Findings as data for programs: the command line, the page and editors read the same fields.
+//! Formats diagnostics as JSON. The command line, the web UI and editors use the same fields.
 
 use serde::Serialize;
 
@@ -6,94 +6,93 @@ use super::positions::Positions;
 use crate::diagnostic::source::{Location, Position, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Edit, Gap, Label, Sentence};
 
-/// One finding; absent facts are absent fields.
+/// One diagnostic. Optional fields are omitted instead of being `null`.
 #[derive(Debug, Serialize)]
 pub struct Finding<'a> {
-    /// The permanent code, `RMQ010`.
+    /// The stable code, such as `RMQ010`.
     pub code: String,
-    /// The readable name of the code, `unknown-key`.
+    /// The readable name of the code, such as `unknown-key`.
     pub name: &'static str,
     /// `error`, `warning` or `info`.
     pub severity: &'static str,
-    /// What is wrong.
+    /// The English message.
     pub message: &'a str,
-    /// Where.
+    /// The primary location.
     #[serde(flatten)]
     pub place: Option<FilePlace<'a>>,
-    /// The field, as the API server prints paths.
+    /// The field path, in the API server's notation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub path: Option<&'a str>,
-    /// Further places.
+    /// Secondary locations.
     pub labels: Vec<Note<'a>>,
-    /// Facts behind the finding.
+    /// Background information.
     pub notes: &'a [String],
-    /// The way out.
+    /// How to fix the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub help: Option<&'a str>,
-    /// What the help tells to set, for programs.
+    /// The fix in `help`, in machine-readable form.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub edit: Option<Edit<'a>>,
-    /// The texts above that have gaps: for those who say them in another language.
+    /// The templates and arguments of the texts above, so that a front end can translate them. Omits plain texts.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     sentences: Vec<Said<'a>>,
 }
 
-/// A sentence with what stands in its gaps.
+/// A message with its template and arguments.
 #[derive(Debug, Serialize)]
 struct Said<'a> {
     text: &'a str,
-    /// With `{}` for each gap.
     template: &'a str,
     gaps: Vec<Filling<'a>>,
 }
 
-/// What stands in a gap.
+/// One argument of a message.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
 enum Filling<'a> {
-    /// A name, a number, or what users wrote.
+    /// A name, a number or user input.
     Text(&'a str),
     Sentence(Said<'a>),
 }
 
-/// A place in a text: line and column count from 1 and in characters, offset and end from 0 and in bytes of UTF-8.
+/// A source location. `line` and `column` are 1-based and count characters; `offset` and `end` are UTF-8 byte offsets.
 #[derive(Debug, Serialize)]
 pub struct FilePlace<'a> {
-    /// The name of the text.
+    /// The name of the source.
     pub file: &'a str,
-    /// The line.
+    /// The line number.
     pub line: usize,
-    /// The column.
+    /// The column number.
     pub column: usize,
-    /// The first byte.
+    /// The offset of the first byte.
     pub offset: u32,
-    /// The byte after the last one.
+    /// The offset after the last byte.
     pub end: u32,
 }
 
-/// A further place with what is there.
+/// A secondary location with its label text.
 #[derive(Debug, Serialize)]
 pub struct Note<'a> {
-    /// Where.
+    /// The location.
     #[serde(flatten)]
     pub place: FilePlace<'a>,
-    /// What is there.
+    /// The label text.
     pub text: &'a str,
 }
 
-/// Returns data as one JSON document, on lines that people can read.
+/// Returns data as a pretty-printed JSON document.
 pub fn document(data: &impl Serialize) -> String {
-    // Text and numbers cannot fail to serialise.
+    // Serialising strings and numbers cannot fail.
     serde_json::to_string_pretty(data).unwrap_or_default() + "\n"
 }
 
-/// Returns the findings as data, in order.
+/// Converts diagnostics to their serialisable form, in order.
 pub fn findings<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
     let positions = Positions::new(sources, diagnostics);
     diagnostics.iter().map(|diagnostic| finding(&positions, diagnostic)).collect()
 }
 
-/// Returns one JSON object for each finding, each on its own line.
+/// Returns one JSON object per diagnostic, each on its own line.
 pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
     findings(sources, diagnostics)
         .iter()

@@ -1,4 +1,4 @@
-//! Manifests as a YAML stream, as one JSON list, as names.
+//! Formats rendered objects as multi-document YAML, as a JSON `List`, or as names.
 
 use serde::Serialize;
 
@@ -9,26 +9,26 @@ pub use crate::render::MARK;
 use crate::render::Rendered;
 use crate::yaml::{self, Duplicates, Node};
 
-/// Returns the objects as a stream of YAML documents, each under the name of its template.
+/// Returns the objects as multi-document YAML, each with a `# Source:` comment that names its template.
 pub fn yaml(objects: &[Rendered]) -> String {
     pieces(objects).collect()
 }
 
-/// Returns the same stream in pieces, for a caller that writes it away: a second copy of all objects costs memory.
+/// Returns the output of [`yaml()`] in pieces, so that a caller can write it without copying all objects.
 pub fn pieces(objects: &[Rendered]) -> impl Iterator<Item = &str> {
     objects.iter().flat_map(|object| [MARK, object.template, "\n", &object.text])
 }
 
-/// Returns one object as a YAML document under the name of its template.
+/// Returns one object as a YAML document with its `# Source:` comment.
 pub fn document(object: &Rendered) -> String {
     format!("{MARK}{}\n{}", object.template, object.text)
 }
 
-/// Returns the objects as one `List`, which `kubectl apply -f -` takes.
+/// Returns the objects as a JSON `List`, which `kubectl apply -f -` accepts.
 ///
 /// # Errors
 ///
-/// `TEMPLATE_FAILURE` when the text of an object cannot be read back.
+/// `TEMPLATE_FAILURE` if the rendered YAML of an object cannot be parsed.
 pub fn json(objects: &[Rendered]) -> Result<String, Diagnostics> {
     let items = objects.iter().map(node).collect::<Result<Vec<Node>, Diagnostics>>()?;
     let list = List { api_version: "v1", kind: "List", items };
@@ -54,7 +54,7 @@ fn node(object: &Rendered) -> Result<Node, Diagnostics> {
     node.map_err(|found| found.iter().map(|found| unreadable(object, found)).collect())
 }
 
-/// Returns the finding without its place, which lies in no text that the user knows.
+/// Wraps a parse error and drops its location, which points into generated text that the user has not seen.
 fn unreadable(object: &Rendered, found: &Diagnostic) -> Diagnostic {
     let message = say!("the text of {}/{} is not read back: {}", object.kind, object.name, found.message);
     Diagnostic::error(code::TEMPLATE_FAILURE, message)

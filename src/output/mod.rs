@@ -1,9 +1,9 @@
-//! What `rmq` prints: manifests, findings, file names and image lists as text.
+//! The output formats for manifests, diagnostics, reports, tables and diagrams.
 //!
-//! The last stage of every command: pure functions from results to text; an edge decides where the text goes.
+//! This is the last stage of every command: pure functions from results to text. The front end writes the text.
 //!
-//! **Invariant:** text from the input passes through the format's function in `escape`, and only manifests hold what
-//! `secret` finds.
+//! **Invariant:** text from the input passes through the format's function in `escape`. Only manifests may contain
+//! the secrets that `diagnostic::redact` detects.
 
 pub mod addresses;
 #[cfg(feature = "chinese")]
@@ -40,24 +40,23 @@ mod window;
 use crate::macros::words;
 pub(crate) use escape::one_line;
 
-/// Returns the message of a finding, and its help if it has one.
 #[cfg(feature = "cli")]
 fn with_help(found: &crate::diagnostic::Diagnostic) -> Vec<&str> {
     std::iter::once(&found.message).chain(&found.help).map(String::as_str).collect()
 }
 
 words! {
-    /// The form of findings.
+    /// The output format of diagnostics.
     MessageFormat {
-        /// Windows of the source, for people.
+        /// Human-readable text with source excerpts.
         Text = "text",
-        /// A line for each.
+        /// One line per diagnostic.
         Concise = "concise",
-        /// An object for each.
+        /// One JSON object per diagnostic.
         Json = "json",
-        /// One SARIF document, for code hosts.
+        /// One SARIF document, for code scanning services.
         Sarif = "sarif",
-        /// Commands for GitHub Actions, which shows them at their lines.
+        /// GitHub Actions workflow commands, which annotate the source lines.
         Github = "github",
     }
 }

@@ -1,4 +1,4 @@
-//! Formats a [`Plan`] alone. [`super::assessment`] prints the same with its evidence.
+//! Formats a bare [`Plan`]. [`super::assessment`] also prints the evidence for it.
 
 use super::assessment;
 use crate::analysis::plan::Plan;
@@ -9,12 +9,12 @@ pub fn text(plan: &Plan, language: Language) -> String {
     assessment::text(&plan.clone().into(), language)
 }
 
-/// Returns the plan as a comment for a pull request.
+/// Returns the plan as Markdown, for a pull request comment.
 pub fn markdown(plan: &Plan, language: Language) -> String {
     assessment::markdown(&plan.clone().into(), language)
 }
 
-/// Returns JSON: the fields of [`Plan`], with the worst severity and the first line.
+/// Returns the fields of [`Plan`] as JSON, with the highest severity and the summary line.
 pub fn json(plan: &Plan) -> String {
     assessment::json(&plan.clone().into())
 }

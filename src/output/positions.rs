@@ -1,12 +1,12 @@
-//! Lines and columns of many findings, computed in one pass over each text.
+//! Computes the lines and columns of many diagnostics in one pass over each source.
 
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Location, Position, Sources, in_order};
 
-/// The positions of all locations in a list of findings.
+/// The positions of all locations in a list of diagnostics.
 pub(super) struct Positions<'a> {
     sources: &'a Sources,
-    /// Sorted by text and start offset.
+    /// Sorted by source and start offset.
     known: Vec<(Location, Position)>,
 }
 
@@ -35,7 +35,7 @@ impl<'a> Positions<'a> {
         Self { sources, known }
     }
 
-    /// Returns the file name and position of a location in one of the findings.
+    /// Returns the file name and position of a location, which must belong to one of the diagnostics.
     pub(super) fn get(&self, location: Option<Location>) -> Option<(&'a str, Position)> {
         let location = location?;
         let (_, position) = self.known.get(self.known.partition_point(|(known, _)| key(*known) < key(location)))?;

@@ -1,16 +1,16 @@
-//! What a client needs where it runs, as text and as JSON.
+//! Formats the connection requirements of a client as text or JSON.
 
 use super::{json, one_line};
 use crate::clients::connectivity::{AllowedSource, Answer};
 use crate::cluster::reach::{Connection, Name, Position, Reach, Resolver, Verdict};
 use crate::i18n::{Language, Said};
 
-/// Returns the answer for one position as lines for people.
+/// Returns the verdict and the requirements for one client position as text.
 pub fn text(reach: &Reach, language: Language) -> String {
     verdict_lines(reach, None, language) + &requirements(reach, language)
 }
 
-/// Returns a checked answer as text: [`text`], with the allowed clients and the objects that the reason refers to.
+/// Like [`text`], and adds the allowed traffic sources and the objects that the reason refers to.
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Said(", ", "、").text(language);
     let sources: Vec<String> = answer.only_from.iter().map(|one| source(one, language)).collect();
@@ -115,12 +115,12 @@ fn connection(connection: &Connection) -> String {
     format!("{}:{} ({})", connection.host, connection.port, connection.pod)
 }
 
-/// Returns the answer for one position as JSON, with the fields of [`Reach`].
+/// Returns the fields of [`Reach`] as JSON.
 pub fn json(reach: &Reach) -> String {
     json::document(reach)
 }
 
-/// Returns a checked answer as JSON: the fields of [`Reach`], and `onlyFrom`, `objects` and `isPartial` where they apply.
+/// Returns the fields of [`Reach`] as JSON, plus `onlyFrom`, `objects` and `isPartial` where they apply.
 pub fn answer_json(answer: &Answer) -> String {
     json::document(answer)
 }

@@ -1,4 +1,4 @@
-//! The `results` of a `ResourceList`: what was found and done, in the list that goes back to kustomize or kpt.
+//! Fills the `results` field of the `ResourceList` that a KRM function returns to kustomize or kpt.
 
 use serde::Serialize;
 
@@ -9,9 +9,9 @@ use crate::k8s::documents::{self, Identity};
 use crate::pipeline::{Changed, Expansion, PostRendered};
 use crate::yaml::Node;
 
-/// Returns the list that is printed; nothing when the stream is none, or nothing is to be said.
+/// Returns the output `ResourceList`; `None` if the input is not a `ResourceList`, or if there are no results.
 ///
-/// A failure leaves the items as they came: the orchestrator throws them away, and hands on the results alone.
+/// On failure the items are unchanged, because the orchestrator discards them and reports only the results.
 pub fn resource_list(sources: &Sources, stream: SourceId, done: &Report<PostRendered>) -> Option<String> {
     let text = sources.text(stream);
     let list = documents::resource_list(stream, text)?;
@@ -31,7 +31,7 @@ pub fn resource_list(sources: &Sources, stream: SourceId, done: &Report<PostRend
     }
 }
 
-/// One entry of `results`, in the words of the KRM Functions Specification.
+/// One entry of `results`, as defined by the KRM Functions Specification.
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Entry {
@@ -58,7 +58,7 @@ struct Tags {
     name: &'static str,
 }
 
-/// `all` are the items of the list and its `functionConfig`, here and below.
+/// Here and below, `nodes` holds the items of the list and its `functionConfig`.
 fn finding(all: &[&Node], found: &Diagnostic) -> Entry {
     let more = found.notes.iter().chain(&found.help).map(|text| format!("; {}", one_line(text)));
     let message = [one_line(&found.message)].into_iter().chain(more).collect();
@@ -102,13 +102,13 @@ fn changes(all: &[&Node], object: &Changed) -> Vec<Entry> {
     changes.chain(added).chain(left).collect()
 }
 
-/// Returns what was done to an object.
+/// Returns an entry of severity `info` that refers to an object.
 fn info(all: &[&Node], message: String, identity: &Identity) -> Entry {
     let item = all.iter().copied().find(|node| Identity::of(node) == *identity);
     Entry { message, severity: "info", ..Entry::default() }.about(identity, item)
 }
 
-/// Returns a field of the values as a field of the object that holds them.
+/// Converts a path in the values into a path in the object that contains them, by adding `spec.` if necessary.
 fn full(path: &str) -> String {
     let is_field = |known: &&str| path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
     let is_full = ["apiVersion", "kind", "metadata", "spec", "functionConfig"].iter().any(is_field);
@@ -123,7 +123,7 @@ impl Entry {
         self
     }
 
-    /// Sets the field; the specification allows one only beside a reference.
+    /// Sets the field path. The specification allows it only together with `resourceRef`.
     fn field(mut self, path: Option<String>) -> Self {
         if self.resource_ref.is_some() {
             self.field = path.map(|path| Field { path });

@@ -1,4 +1,4 @@
-//! Findings as one SARIF 2.1.0 document: what code hosts show beside the lines.
+//! Formats diagnostics as a SARIF 2.1.0 document, for code scanning services.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// Returns the document, with the summary and the Markdown page that `about` gives for each code: GitHub needs both.
+/// Returns the SARIF document. `about` returns the summary and the Markdown page of a code; GitHub requires both.
 pub(crate) fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) -> [String; 2]) -> String {
     let rules: BTreeMap<String, &str> = diagnostics.iter().map(|one| (one.code.to_string(), one.code.name)).collect();
     let rules: Vec<Value> = rules.iter().map(|(id, name)| rule(id, name, about(id))).collect();

@@ -1,4 +1,4 @@
-//! The outcome of a failure, as sentences and as JSON.
+//! Formats the result of `rmq survives` as text or JSON.
 
 mod assumptions;
 
@@ -40,7 +40,7 @@ const PENDING: Said = Said(
     "These Pods stay Pending until a node is uncordoned: {}.",
     "解除节点封锁之前，这些 Pod 将一直处于 Pending：{}。",
 );
-/// RocketMQ's clients ask for routes every 30 s, and no server can shorten that.
+/// RocketMQ clients refresh their routes every 30 s by default, and no server setting can shorten that.
 const MEASURED: Said = Said(
     "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up to 30 s.",
     "中断时长在推荐的客户端设置下测得。未设置 `setPollNameServerInterval(1000)` 时，最多再加 30 秒。",
@@ -48,7 +48,7 @@ const MEASURED: Said = Said(
 const NOT_MEASURED: Said = Said("The pause was not measured for this configuration.", "此配置下的中断时长未经测量。");
 const ASSUMPTIONS: Said = Said("\nAssumptions:\n", "\n假设：\n");
 
-/// Returns the outcome of each loss, then the assumptions of all of them. The first line is the first verdict.
+/// Returns the outcome of each failure, followed by all assumptions. The first line is the first verdict.
 pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
     let texts: Vec<String> = answers.iter().map(|(loss, assessment)| answer(loss, assessment, language)).collect();
     let mut text = texts.join("\n") + ASSUMPTIONS.text(language);
@@ -62,7 +62,7 @@ pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
     text
 }
 
-/// Returns the outcome of a loss alone. Only [`report`] has the assumptions and the length of the pause.
+/// Returns the outcome of one failure. Unlike [`report`], it omits the assumptions and the length of the pause.
 pub fn text(loss: &Loss, outcome: &Outcome, language: Language) -> String {
     [verdict(loss, outcome, None, language)].into_iter().chain(details(outcome, language)).fold(String::new(), append)
 }
@@ -153,10 +153,10 @@ fn group(fate: &Fate, language: Language) -> String {
     GROUP.with(language, &[&name, &left, &brokers, reason(fate.reason).text(language)])
 }
 
-/// A sentence lists at most this many names.
+/// The maximum number of names in one list.
 const MOST_NAMES: usize = 6;
 
-/// Joins names, without their control characters.
+/// Joins names into a list, and escapes their control characters.
 fn list(names: &[String], language: Language) -> String {
     let mut text = String::new();
     for (number, name) in names.iter().take(MOST_NAMES).enumerate() {

@@ -1,4 +1,4 @@
-//! Findings for people: the message, the lines it is about, the facts behind it and the way out.
+//! Formats diagnostics for humans: the message, a source excerpt, notes and help.
 
 use std::ops::Range;
 
@@ -13,29 +13,29 @@ use crate::i18n::{Language, Said};
 
 const WIDTH: usize = 120;
 
-/// Whether the text carries colours for a terminal.
+/// Whether the output is coloured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Colour {
     /// Plain text.
     Off,
-    /// Escape sequences of terminals.
+    /// Text with ANSI escape sequences.
     On,
 }
 
-/// The texts that findings point into, and the places in them that no window shows.
+/// The sources and settings that are needed to print diagnostics.
 #[derive(Clone, Copy, Debug)]
 pub struct Context<'a> {
-    /// The texts.
+    /// The sources that the diagnostics point into.
     pub sources: &'a Sources,
-    /// The places of secrets, as `values::secret_locations` knows them.
+    /// The locations to mask in source excerpts, as returned by `values::secret_locations`.
     pub secrets: &'a [Location],
-    /// The language of what stands around the findings.
+    /// The language of the text that the formatter adds.
     pub language: Language,
 }
 
 const FIELD: Said = Said("the field is `{}`", "字段为 `{}`");
 
-/// Returns the findings in order, each followed by an empty line.
+/// Returns the diagnostics in order, each followed by an empty line.
 pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
     let mut secrets = context.secrets.to_vec();
     secrets.extend(found_in_texts(context.sources, diagnostics));
@@ -43,7 +43,7 @@ pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -
     diagnostics.iter().map(|diagnostic| block(context, diagnostic, colour)).collect()
 }
 
-/// Returns the secrets of the texts that windows will show, as far as the text alone tells: it may be none that is read.
+/// Finds secrets in the sources that excerpts will show. The search is textual, because a source may not parse.
 fn found_in_texts(sources: &Sources, diagnostics: &Diagnostics) -> Vec<Location> {
     let mut shown: Vec<SourceId> = Vec::new();
     for diagnostic in diagnostics.iter().filter(|diagnostic| !diagnostic.secret) {
@@ -80,7 +80,7 @@ fn group<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Group<'a> {
         .elements(diagnostic.help.iter().map(|help| Level::HELP.message(one_line(help))))
 }
 
-/// Returns true when the message names the field, or its last part as a name.
+/// Returns true if the message contains the field path, or its last segment in backticks.
 fn is_named(message: &str, path: &str) -> bool {
     let last = path.rsplit('.').next().unwrap_or_default();
     message.contains(path) || message.contains(&format!("`{last}`"))
@@ -94,7 +94,7 @@ fn level(severity: Severity) -> Level<'static> {
     }
 }
 
-/// Returns the place with the labels near it, then the labels that need a window of their own.
+/// Returns one excerpt for the primary location and nearby labels, and one for each distant label.
 fn places<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Vec<Element<'a>> {
     let main = diagnostic.location.map(|location| (location, None));
     let labels = diagnostic.labels.iter().map(|label| (label.location, Some(label.text.as_str())));
@@ -108,7 +108,7 @@ fn places<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Vec<Element<'
     windows.iter().flat_map(|marks| shown(context, marks, diagnostic)).collect()
 }
 
-/// A place with what is there; the place of the finding itself has no text.
+/// A location with its label text. The primary location has no text.
 type Mark<'a> = (Location, Option<&'a str>);
 
 fn is_near(sources: &Sources, main: Location, other: Location) -> bool {
@@ -116,7 +116,7 @@ fn is_near(sources: &Sources, main: Location, other: Location) -> bool {
         && sources.get(main.source).is_some_and(|source| window::near(source, main.span, other.span))
 }
 
-/// Returns marks of one text as a window, or as bare positions when no line may or can be shown.
+/// Renders marks in one source as an excerpt, or as bare positions if the lines are secret or cannot be shown.
 fn shown<'a>(context: Context<'a>, marks: &[Mark<'a>], diagnostic: &Diagnostic) -> Vec<Element<'a>> {
     let source = marks.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
     let Some((id, source)) = source else { return Vec::new() };

@@ -1,23 +1,23 @@
-//! The lines of a text around the places of a finding, small whatever the text is.
+//! Extracts the source excerpt for a diagnostic. Its size is bounded for any input.
 //!
-//! Secrets are masked, so places are computed anew; what stands before a mask keeps its column.
+//! Masking secrets changes the text, so spans are recomputed. Text before a mask keeps its column.
 
 use std::ops::Range;
 
 use crate::diagnostic::redact::MASK;
 use crate::diagnostic::source::{Source, Span};
 
-/// Places further apart than this get windows of their own.
+/// Spans that are more lines apart than this get separate excerpts.
 const REACH: usize = 30;
-/// A line with more bytes is not shown: a program wrote it, and it would fill the screen.
+/// Longer lines are not shown: they are machine-generated, and would fill the screen.
 const LONGEST: usize = 8192;
 
-/// Consecutive lines of a text with places in them.
+/// Consecutive source lines, with the spans to highlight in them.
 pub(super) struct Window {
-    /// The number of the first line, from 1.
+    /// The 1-based number of the first line.
     pub(super) first_line: usize,
     pub(super) text: String,
-    /// The places in `text`, in the order in which they were asked for.
+    /// The ranges in `text`, in the order of the requested spans.
     pub(super) places: Vec<Range<usize>>,
 }
 
@@ -31,21 +31,21 @@ struct Shown {
 /// Returns the ranges of free text to mask in a line, given the text above it.
 pub(super) type Hidden<'a> = &'a dyn Fn(&str, &str) -> Vec<Range<usize>>;
 
-/// A place with the line in which it begins.
+/// A span with the line in which it starts.
 struct Mark {
     number: usize,
     line_start: usize,
     span: Span,
 }
 
-/// Returns true when two places of one text fit into one window.
+/// Returns true if two spans of one source fit into one excerpt.
 pub(super) fn near(source: &Source, one: Span, other: Span) -> bool {
     source.position(one.start).line.abs_diff(source.position(other.start).line) <= REACH
 }
 
-/// Returns the window that shows these places, which are near each other.
+/// Returns the excerpt that shows these spans, which must be near each other.
 ///
-/// Nothing is returned when there is nothing to see: only blanks, or a line that is too long to be read.
+/// Returns `None` if the lines are blank, or if one of them is too long.
 pub(super) fn window(source: &Source, spans: &[Span], secrets: &[Span], hidden: Hidden<'_>) -> Option<Window> {
     let places: Vec<Mark> = spans.iter().map(|span| place(source, *span)).collect();
     let first = places.iter().min_by_key(|place| place.number)?;
@@ -77,7 +77,7 @@ fn next_line(text: &str, start: usize) -> usize {
     rest.find('\n').map_or(text.len(), |newline| start + newline + 1)
 }
 
-/// Returns the line that begins at this offset, without its line break. A secret is masked to the end of the line.
+/// Returns the masked line that starts at `start`, without its line break. A secret is masked to the end of the line.
 fn line(text: &str, start: usize, secrets: &[Span], hidden: Hidden<'_>) -> Option<Shown> {
     let (before, rest) = text.split_at_checked(start)?;
     let line = rest.split(['\n', '\r']).next().unwrap_or_default();
@@ -105,7 +105,7 @@ fn line(text: &str, start: usize, secrets: &[Span], hidden: Hidden<'_>) -> Optio
     Some(shown)
 }
 
-/// Returns the range of a span in the shown line. A span that touches a mask covers all of it.
+/// Maps a span to its range in the masked line. A span that overlaps a mask covers the whole mask.
 fn in_line(shown: &Shown, start: usize, span: Span) -> Range<usize> {
     let moved = |offset: u32, is_end: bool| {
         let offset = (offset as usize).saturating_sub(start);

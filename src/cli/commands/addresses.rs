@@ -1,4 +1,4 @@
-//! `rmq addresses`: the firewall ticket, and what a client needs where it runs.
+//! `rmq addresses`: lists the addresses and ports of a cluster, or those that one client needs.
 
 use clap::{ArgMatches, Command};
 
@@ -61,7 +61,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     })
 }
 
-/// Prints the map in the language of the user.
+/// Prints the cluster diagram as SVG, in the user's language.
 fn map(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load_cluster(matches, session)?;
     let release = inputs::release(matches, session);

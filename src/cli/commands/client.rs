@@ -1,4 +1,4 @@
-//! `rmq client`: a program that connects.
+//! `rmq client`: generates a sample client program for the cluster.
 
 use std::path::{Path, PathBuf};
 
@@ -45,7 +45,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let cluster = inputs::connectivity(matches, session)?;
     let language = text(matches, "lang").and_then(code::language);
     let position = text(matches, "from").and_then(Position::parse);
-    // The grammar takes no other words.
+    // clap has already validated both values.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
     let files = session.take(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
     match (matches.get_one::<PathBuf>("output-dir"), text(matches, "file")) {

@@ -1,7 +1,7 @@
-//! `rmq __complete WORDS… PART`: the choices for a word that is being typed, as cobra prints them.
+//! `rmq __complete ARGS… PREFIX`: shell completion in cobra's protocol, which kubectl uses for its plugins.
 //!
-//! One choice on each line, a tab and a description behind it; the last line is `:` with a number that tells the shell
-//! what to do with file names. kubectl asks this of its plugins.
+//! Each line has a candidate, a tab and a description. The last line is `:` and a directive number, which tells the
+//! shell whether to complete file names.
 
 use std::ffi::OsString;
 
@@ -15,13 +15,13 @@ const FILES: &str = ":0\n";
 const NOTHING_ELSE: &str = ":4\n";
 const FOLDERS: &str = ":16\n";
 
-/// Returns the choices for the last word.
+/// Returns the completions for the last argument.
 pub(crate) fn answer(mut grammar: Command, words: &[OsString]) -> String {
     grammar.build();
     let words: Vec<String> = words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
     let (part, before) = words.split_last().map_or(("", &[][..]), |(part, before)| (part.as_str(), before));
     let current = before.iter().fold(&grammar, |command, word| command.find_subcommand(word).unwrap_or(command));
-    // The shell scripts of cobra put the flag and its `=` before every choice.
+    // For `--flag=value`, cobra's shell scripts add `--flag=` to each candidate themselves.
     if part.starts_with('-')
         && let Some((flag, part)) = part.split_once('=')
     {
@@ -35,7 +35,7 @@ pub(crate) fn answer(mut grammar: Command, words: &[OsString]) -> String {
     }
 }
 
-/// Returns the argument that a word names, if it takes a value.
+/// Returns the option that `word` names, if that option takes a value.
 fn find_flag<'a>(command: &'a Command, word: &str) -> Option<&'a Arg> {
     let named = |arg: &Arg| match word.strip_prefix("--") {
         Some(long) => arg.get_long() == Some(long),

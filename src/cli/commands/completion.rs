@@ -1,4 +1,4 @@
-//! `rmq completion`: what makes the Tab key work.
+//! `rmq completion`: prints shell completion scripts.
 
 use crate::diagnostic::Diagnostics;
 use clap::{Arg, ArgMatches, Command};
@@ -27,7 +27,7 @@ To complete `kubectl rmq`, kubectl 1.26 and later runs the file kubectl_complete
     ..Subcommand::PLAIN
 };
 
-/// kubectl hands over the words behind the plugin's name and reads choices in the form of cobra.
+/// kubectl passes the arguments after the plugin name, and expects completions in cobra's protocol.
 const KUBECTL: &str = "#!/bin/sh\nexec kubectl rmq __complete \"$@\"\n";
 
 fn grammar(command: Command) -> Command {

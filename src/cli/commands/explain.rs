@@ -1,4 +1,4 @@
-//! `rmq explain`: what is behind a code, and what a config key of RocketMQ does.
+//! `rmq explain`: documents a diagnostic code or a RocketMQ config key.
 
 use clap::{Arg, ArgMatches, Command};
 
@@ -68,14 +68,14 @@ fn wanted_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
     })
 }
 
-/// Returns what the keys of these files do that are spelt so.
+/// Describes the config key `name` for each of the files that has it.
 fn about_key(
     files: &[(&str, ConfigFile)],
     name: &str,
     version: Option<Version>,
     language: Language,
 ) -> Result<String, Diagnostics> {
-    // A pasted line of a config file is explained by its key.
+    // For a pasted line of a config file, look up its key.
     let name = name.split(['=', ':']).next().unwrap_or_default().trim_matches([' ', '"', '`']);
     let newest = Table::all().last();
     let table = version.map_or(newest, |version| keys::for_version(version).table()).or(newest);

@@ -1,4 +1,4 @@
-//! The kinds of arguments that commands have.
+//! Constructors for the common kinds of clap arguments.
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction};
@@ -8,22 +8,22 @@ pub(crate) fn option(name: &'static str, value: &'static str, help: &'static str
     Arg::new(name).long(name).value_name(value).help(help)
 }
 
-/// Returns `--name WORD`, of a few words.
+/// Returns `--name VALUE` with a fixed set of valid values.
 pub(crate) fn choice(name: &'static str, value: &'static str, words: &[&'static str], help: &'static str) -> Arg {
     option(name, value, help).value_parser(PossibleValuesParser::new(words))
 }
 
-/// Returns `-o FORM`, of a few forms of which the first is the default.
+/// Returns `-o FORMAT`. The first format is the default.
 pub(crate) fn output(value: &'static str, forms: &[&'static str], help: &'static str) -> Arg {
     choice("output", value, forms, help).short('o').default_value(forms.first().copied().unwrap_or_default())
 }
 
-/// Returns `--name VALUE` that may stand several times.
+/// Returns a repeatable `--name VALUE`.
 pub(crate) fn repeated(name: &'static str, value: &'static str, help: &'static str) -> Arg {
     option(name, value, help).action(ArgAction::Append)
 }
 
-/// Returns `--name`.
+/// Returns the boolean flag `--name`.
 pub(crate) fn switch(name: &'static str, help: &'static str) -> Arg {
     Arg::new(name).long(name).action(ArgAction::SetTrue).help(help)
 }

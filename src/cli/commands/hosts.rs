@@ -1,4 +1,4 @@
-//! `rmq hosts`: the names of a cluster for machines outside.
+//! `rmq hosts`: prints hosts file entries for the broker names, for external clients.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! `rmq images`: what has to be in the registry.
+//! `rmq images`: lists the container images of a cluster, or prints a script that mirrors them.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::output::images::{self, CopyTool};

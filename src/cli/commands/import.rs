@@ -1,4 +1,4 @@
-//! `rmq import`: what another cluster has, as values.
+//! `rmq import`: converts the topics, consumer groups and ACL users of an existing cluster into values.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! The arguments that name values, for every command that takes values.
+//! The arguments that specify values (`-f`, `--set`, the name and the namespace), and the code that reads them.
 
 use std::path::{Path, PathBuf};
 
@@ -21,7 +21,6 @@ use crate::cli::emit::Session;
 use crate::cli::io;
 pub(super) use crate::cli::io::is_stdin;
 
-/// The flags that set single values.
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
 
 pub(super) fn grammar(command: Command) -> Command {
@@ -39,7 +38,7 @@ pub(super) fn grammar(command: Command) -> Command {
     ])
 }
 
-/// Returns the cluster that the arguments describe, for a command that tells something about it.
+/// Reads the inputs, and returns the endpoints of the cluster that they describe.
 pub(super) fn access(matches: &ArgMatches, session: &mut Session) -> Result<Report<Access>, Diagnostics> {
     load_cluster(matches, session)?;
     Ok(pipeline::access(&session.sources, &session.inputs, &release(matches, session)))
@@ -51,15 +50,16 @@ pub(super) fn connectivity(matches: &ArgMatches, session: &mut Session) -> Resul
     Ok(pipeline::connectivity(&session.sources, &session.inputs, &release(matches, session)))
 }
 
-/// Returns the name and namespace of the call.
+/// Returns the release name and namespace that the user or Helm specified.
 pub(super) fn release(matches: &ArgMatches, session: &Session) -> RequestedRelease {
     let owned = |name| text(matches, name).map(str::to_owned);
     let helm_namespace = session.caller.helm_namespace.clone();
     RequestedRelease { name: owned("name"), namespace: owned("namespace"), helm_namespace }
 }
 
-/// Returns the arguments as they are typed again, each behind a blank; `…` for stdin, which is gone, and for values, which may be
-/// passwords.
+/// Formats the input arguments for a suggested command, each after a space.
+///
+/// Returns ` …` if they include stdin, which cannot be read again, or `--set` values, which may be passwords.
 pub(super) fn typed(matches: &ArgMatches) -> String {
     let is_set = SET_FLAGS.iter().any(|flag| matches.contains_id(flag));
     let files: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
@@ -72,19 +72,19 @@ pub(super) fn typed(matches: &ArgMatches) -> String {
     words.flat_map(|(flag, word)| [" ".to_owned(), flag.to_owned(), shell_word(&word)]).collect()
 }
 
-/// Reads everything that the arguments name into the session; the library knows the order in which Helm merges it.
+/// Reads all inputs into the session. The library merges them later, in the same order as Helm.
 pub(super) fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_as(matches, session, &io::TEXT)
 }
 
-/// As [`load`], for a command that describes an existing cluster: its files can be manifests, and should not be empty.
+/// Like [`load`], for commands that describe an existing cluster. Accepts manifests, and warns about empty files.
 pub(super) fn load_cluster(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_as(matches, session, &io::CLUSTER)?;
     warn_if_default(session, &session.inputs);
     Ok(())
 }
 
-/// Warns if the inputs are files without any value, so that the default cluster is described.
+/// Warns if all inputs are empty files, because the command then describes the default cluster.
 pub(super) fn warn_if_default(session: &Session, inputs: &[Input]) {
     let empty = |input: &Input| {
         let Input::File(file) = input else { return None };
@@ -132,12 +132,12 @@ fn load_as(matches: &ArgMatches, session: &mut Session, expected: &io::Expected)
     if found.is_empty() { Ok(()) } else { Err(found) }
 }
 
-/// A file in the session, with the findings about the terminal output that was removed from it.
+/// A source added to the session, with diagnostics about any pasted terminal output that was removed from it.
 type Read = (SourceId, Diagnostics);
 
-/// Reads a text that describes a cluster into the session.
+/// Reads values or manifests into the session.
 ///
-/// An empty stdin is refused. A failed command leaves it, and it would pass for a cluster with every default.
+/// Empty stdin is an error: it usually means that the previous command failed, and it would select all defaults.
 fn read_text(session: &mut Session, path: &Path, expected: &io::Expected) -> Result<Read, Diagnostics> {
     let (name, bytes) = io::read(path, expected)?;
     let text = lint::text_of(&name, bytes)?;
@@ -158,7 +158,7 @@ fn reported(session: &Session, (source, diagnostics): Read) -> Result<SourceId, 
     session.take(Report { value: Some(source), diagnostics })
 }
 
-/// Reads a file that may hold manifests. One without any object is refused, as when all templates of a chart are off.
+/// Reads a file that may contain manifests. Fails if it has no objects, as when all templates of a chart are disabled.
 pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<Read, Diagnostics> {
     let (source, notices) = read_text(session, path, &io::STREAM)?;
     let text = session.sources.text(source);
@@ -169,12 +169,14 @@ pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<Read, Di
     }
 }
 
-/// As [`read_stream`], and prints the findings.
+/// Like [`read_stream`], but prints the diagnostics.
 pub(super) fn add_stream(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
     read_stream(session, path).and_then(|read| reported(session, read))
 }
 
-/// Adds the likely cause to the failure of a command that returns its input, and so cannot remove terminal output from it.
+/// If the command failed on `input`, reports pasted terminal output as the likely cause.
+///
+/// This is for commands that copy their input to stdout, and therefore cannot strip that output while reading.
 pub(super) fn explained<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
     let is_failure = report.diagnostics.iter().any(|found| {
         found.severity == Severity::Error
@@ -190,9 +192,9 @@ fn no_object(place: Location) -> Diagnostics {
     found.help("write the file again; if it is to set nothing, write `{}` into it").into()
 }
 
-/// Reads a text that is given back, and returns its name, the text and how it was written.
+/// Reads a file that the command edits and prints again. Returns its name, its text and its encoding.
 ///
-/// Any encoding will do: letters beyond ASCII stand only in comments, and their bytes are passed through.
+/// Any encoding is accepted: non-ASCII characters occur only in comments, and their bytes are passed through.
 pub(super) fn read_to_return(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
     let (name, bytes) = io::read(path, &io::TEXT)?;
     let (text, encoding) = documents::decode_any(&name, bytes)?;

@@ -1,4 +1,4 @@
-//! The commands: for each the grammar of its arguments, and the calls of the library that it stands for.
+//! The subcommands. Each module defines the arguments of one subcommand, and calls the library.
 
 mod addresses;
 mod client;
@@ -26,26 +26,24 @@ use clap::{ArgMatches, Command};
 
 use crate::cli::emit::Session;
 
-/// One command, or a group of commands that share their first word.
+/// A subcommand, or a group of subcommands such as `coredns`.
 pub(crate) struct Subcommand {
-    /// The word that calls it.
     pub(crate) name: &'static str,
-    /// What it does, in one line.
+    /// The one-line description in `--help`.
     pub(crate) about: &'static str,
-    /// What stands at the end of its help; `{program}` is the name under which the user called.
+    /// The text at the end of `--help`. `{program}` is replaced by the command that the user typed.
     pub(crate) examples: &'static str,
-    /// Adds its arguments.
+    /// Adds the arguments to the clap definition.
     pub(crate) grammar: fn(Command) -> Command,
-    /// Returns what is wrong with the combination of the arguments.
+    /// Returns an error message if the combination of arguments is invalid.
     pub(crate) check: fn(&ArgMatches) -> Option<Sentence>,
-    /// Does the work.
     pub(crate) run: fn(&ArgMatches, &mut Session) -> Result<(), Diagnostics>,
-    /// The commands of a group, in the order of the help. A group is never run itself.
+    /// The members of a group, in the order in which `--help` lists them. A group itself is never run.
     pub(crate) below: &'static [&'static Self],
 }
 
 impl Subcommand {
-    /// The defaults: no arguments, no check of them, and no commands below.
+    /// A subcommand without arguments, validation or subcommands, for use with struct update syntax.
     pub(crate) const PLAIN: Self = Self {
         name: "",
         about: "",
@@ -56,13 +54,12 @@ impl Subcommand {
         below: &[],
     };
 
-    /// Returns the command of this group that a word calls.
     pub(crate) fn find(&self, word: &str) -> Option<&'static Self> {
         self.below.iter().copied().find(|command| command.name == word)
     }
 }
 
-/// Every command, in the order of the help.
+/// All subcommands, in the order in which `--help` lists them.
 pub(crate) const ALL: &[&Subcommand] = &[
     &init::COMMAND,
     &render::COMMAND,

@@ -1,4 +1,4 @@
-//! `rmq plan`: what a change does to a cluster that runs.
+//! `rmq plan`: reports the effect of a change on a running cluster.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! `rmq post-render`: a stream of manifests in, the same stream out, with RocketMQ's parts expanded and changed.
+//! `rmq post-render`: reads manifests, expands `RocketMQCluster` objects, runs the passes, and prints the result.
 
 use std::path::{Path, PathBuf};
 
@@ -65,7 +65,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         return Ok(());
     }
-    // An error message in the place of manifests is shown, whatever the encoding of its system.
+    // Input without objects is probably an error message from another tool, so accept any encoding to show it.
     let is_message = documents::is_without_objects(&documents::searchable(&bytes));
     let decode = if is_message { documents::decode_any } else { documents::decode };
     let (text, encoding) = match decode(&name, bytes) {
@@ -109,7 +109,7 @@ fn report_path(matches: &ArgMatches) -> Option<PathBuf> {
     matches.get_one::<PathBuf>("report").cloned().or_else(|| io::variable(io::REPORT).map(PathBuf::from))
 }
 
-/// Reads the configuration, if there is one, and the stream with its name.
+/// Returns the name and bytes of the input, and the source of the `--config` file, if there is one.
 fn read(matches: &ArgMatches, session: &mut Session) -> Result<(String, Vec<u8>, Option<SourceId>), Diagnostics> {
     let config = match matches.get_one::<PathBuf>("config") {
         Some(path) => Some(session.sources.add(path.display().to_string(), io::read_file(path)?)),
@@ -120,13 +120,13 @@ fn read(matches: &ArgMatches, session: &mut Session) -> Result<(String, Vec<u8>,
     Ok((name, bytes, config))
 }
 
-/// Fails, and writes the report too: Helm 4 does not show stderr.
+/// Writes the report before it returns the error, because Helm 4 does not show a post-renderer's stderr.
 fn fail(matches: &ArgMatches, session: &Session, found: Diagnostics) -> Result<(), Diagnostics> {
     write_report(matches, session, &Report::failed(found.clone()))?;
     Err(found)
 }
 
-/// Returns the result for a stream that is not even read as text, and whether hardening is on.
+/// The fast path for input that is copied without decoding. Returns the result, and whether hardening is enabled.
 fn pass_by(matches: &ArgMatches, session: &Session, file: Option<SourceId>, bytes: &[u8]) -> Option<(Done, bool)> {
     let config = match file {
         Some(file) => post_render::config::load(&session.sources, file).value?,
@@ -144,7 +144,7 @@ fn with_flags(config: Config, matches: &ArgMatches) -> Config {
     }
 }
 
-/// Returns the result, and whether hardening is on.
+/// Returns the result, and whether hardening is enabled.
 fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> (Done, bool) {
     let release = RequestedRelease {
         name: None,
@@ -156,7 +156,7 @@ fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: 
     (config.and_then(|config| pipeline::post_render(&session.sources, stream, &config, &release)), is_hardening)
 }
 
-/// Writes the report before anything else: when it cannot be written, nothing is.
+/// Writes the report, if one was requested. Call this before printing manifests, so that a failure prints none.
 fn write_report(matches: &ArgMatches, session: &Session, done: &Done) -> Result<(), Diagnostics> {
     let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match text(matches, "report-format") {

@@ -1,4 +1,4 @@
-//! `rmq render`: values in, manifests out.
+//! `rmq render`: renders values into manifests.
 
 use std::path::{Path, PathBuf};
 
@@ -78,7 +78,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         None => print(&manifests, text(matches, "output"))?,
     }
-    // The next steps are for a whole cluster, not for what `--only` selects.
+    // The next steps apply to a complete cluster, so `--only` omits them.
     if only.is_empty() {
         let typed = typed(matches, session);
         session.next_steps(|language| manifests.next_steps(&typed, language));

@@ -1,4 +1,4 @@
-//! `rmq schema`: what values may hold, for editors.
+//! `rmq schema`: prints the JSON Schema of the values, for editors.
 
 use super::Subcommand;
 use crate::cli::io;

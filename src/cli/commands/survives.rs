@@ -1,4 +1,4 @@
-//! `rmq survives`: what comes of a cluster when a node dies.
+//! `rmq survives`: reports the effect of node and Pod failures on a cluster.
 
 use std::path::PathBuf;
 
@@ -34,7 +34,7 @@ fn grammar(command: Command) -> Command {
     inputs::grammar(command).args([flags::repeated("without", "NAME", without).value_delimiter(','), output])
 }
 
-/// Reads the inputs: a file can be a stream of manifests, which may be larger than any values.
+/// Reads the inputs. Files get the larger size limit of manifests.
 fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut others = matches.clone();
     let files: Vec<PathBuf> = others.remove_many("values").into_iter().flatten().collect();
@@ -50,7 +50,7 @@ fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> 
     Ok(())
 }
 
-/// Returns the names in a list, however they are set apart: none has a blank or a comma in it.
+/// Splits lists of names at whitespace and at ASCII or Chinese commas, which no name contains.
 fn names(lists: &[String]) -> Vec<String> {
     let is_between = |letter: char| letter.is_whitespace() || matches!(letter, ',' | '，' | '、');
     let names = lists.iter().flat_map(|list| list.split(is_between)).filter(|name| !name.is_empty());

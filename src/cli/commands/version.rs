@@ -1,4 +1,4 @@
-//! `rmq version`: its own version, the RocketMQ versions that it knows, and its runtime.
+//! `rmq version`: prints the version of `rmq`, the supported RocketMQ versions, and the runtime.
 
 use crate::diagnostic::Diagnostics;
 use crate::output::json;

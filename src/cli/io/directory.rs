@@ -1,4 +1,4 @@
-//! A folder of manifests: no file is touched before all of them are written aside, and each is the old one or the new.
+//! Writes a directory of files. All are written under temporary names first, then each is replaced atomically.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -12,7 +12,7 @@ use crate::output::manifest::MARK;
 use super::part::{self, Part};
 use super::{read_file, reason, refuse, unwritable};
 
-/// Writes the files into a folder, which is made if need be, and returns the names of older manifests beside them.
+/// Writes manifests into a directory, creating it if necessary, and returns the names of stale manifests in it.
 ///
 /// A file that `rmq` did not write is never replaced.
 pub(crate) fn write_directory(folder: &Path, files: &[ManifestFile]) -> Result<Vec<String>, Diagnostics> {
@@ -20,9 +20,9 @@ pub(crate) fn write_directory(folder: &Path, files: &[ManifestFile]) -> Result<V
     Ok(stale(folder, files))
 }
 
-/// Writes the files into a folder, which is made if need be.
+/// Writes files into a directory, creating it if necessary.
 ///
-/// A file with another content is never replaced: the user may have edited it.
+/// An existing file with different content is never replaced, because the user may have edited it.
 pub(crate) fn write_new(folder: &Path, files: &[ManifestFile]) -> Result<(), Diagnostics> {
     write_unless(folder, files, |file| {
         let is_same = |path: &Path| read_file(path).is_ok_and(|there| there == file.text);
@@ -45,7 +45,7 @@ fn write_unless(
     put(folder, parts.collect::<Result<_, _>>()?)
 }
 
-/// Renames all parts. If one file cannot be replaced, the others still are.
+/// Renames all temporary files to their final names. If one rename fails, the others still run.
 fn put(folder: &Path, parts: Vec<(&ManifestFile, Part)>) -> Result<(), Diagnostics> {
     let total = parts.len();
     let put = |(file, part): (&ManifestFile, Part)| {
@@ -68,7 +68,9 @@ fn put(folder: &Path, parts: Vec<(&ManifestFile, Part)>) -> Result<(), Diagnosti
     Err(failed.into_iter().map(diagnostic).collect())
 }
 
-/// Refuses to replace what is there, unless it is a file that may go. Nothing else is opened: a pipe would never answer.
+/// Fails if `path` exists, unless it is a regular file that `is_replaceable` accepts.
+///
+/// Only regular files are opened, because opening a named pipe would block.
 fn refuse_other(path: &Path, may_go: impl FnOnce(&Path) -> bool, why: &str) -> Result<(), Diagnostics> {
     let why = match fs::symlink_metadata(path) {
         Err(_) => return Ok(()),
@@ -87,7 +89,7 @@ fn is_ours(path: &Path) -> bool {
     file.and_then(|mut file| file.read_to_string(&mut start)).is_ok() && start == MARK
 }
 
-/// Returns the manifests of `rmq` in the folder that this call did not write: `kubectl apply -f DIR` takes them as well.
+/// Returns the manifests from earlier runs that this run did not write. `kubectl apply -f DIR` would apply them too.
 fn stale(folder: &Path, files: &[ManifestFile]) -> Vec<String> {
     let written: BTreeSet<&str> = files.iter().map(|file| file.name.as_str()).collect();
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();

@@ -1,4 +1,4 @@
-//! Reads files and stdin, up to a limit.
+//! Reads files and stdin, up to a size limit.
 
 use std::fs::{File, Metadata};
 use std::io::{self, BufRead, IsTerminal, Read};
@@ -9,17 +9,16 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::k8s::documents;
 use crate::sys::closed::{Stream, is_closed};
 
-/// What an input is expected to be.
+/// The size limit and the error messages for one kind of input.
 pub(crate) struct Expected {
-    /// The most bytes that are read.
     limit: u64,
-    /// The help for an input with more.
+    /// The help for an input that exceeds `max_bytes`.
     too_large: &'static str,
-    /// The message and the help when stdin is a terminal: `rmq` does not wait for typing.
+    /// The message and the help if stdin is a terminal. `rmq` does not wait for typed input.
     at_terminal: (&'static str, &'static str),
 }
 
-/// Values, a Corefile or a hosts file. The limit is far above any of them, and far below what fills a machine.
+/// Values, a Corefile or a hosts file. The limit is far above their real size, and too low to exhaust memory.
 pub(crate) const TEXT: Expected = Expected {
     limit: crate::values::SIZE_LIMIT as u64,
     too_large: "check that it is the file that you mean",
@@ -29,7 +28,7 @@ pub(crate) const TEXT: Expected = Expected {
     ),
 };
 
-/// Manifests. The limit is above what any cluster holds, and every stage takes a few times the size of its input.
+/// Manifests. The limit is above the size of any real cluster. Each stage needs a few times its input size in memory.
 pub(crate) const STREAM: Expected = Expected {
     limit: 64 << 20,
     too_large: "give fewer documents at a time",
@@ -55,7 +54,7 @@ pub(crate) fn read(path: &Path, expected: &Expected) -> Result<(String, Vec<u8>)
     if !is_stdin(path) {
         return file(path, expected);
     }
-    // A stream that the caller has closed must not pass for an empty one.
+    // A closed stdin must not be mistaken for empty input.
     if is_closed(Stream::Stdin) {
         return Err(refuse("cannot read `<stdin>`: it is closed", "pipe the text in, or name a file"));
     }
@@ -65,20 +64,20 @@ pub(crate) fn read(path: &Path, expected: &Expected) -> Result<(String, Vec<u8>)
     limited(STDIN.to_owned(), io::stdin().lock(), 0, expected)
 }
 
-/// Reads a text file; `-` is a name like any other.
+/// Reads a UTF-8 file. `-` is an ordinary file name here.
 pub(crate) fn read_file(path: &Path) -> Result<String, Diagnostics> {
     let (name, bytes) = file(path, &TEXT)?;
     documents::utf8(&name, bytes)
 }
 
-/// Reads the start of a file that is too large to be read whole.
+/// Reads the beginning of a file that exceeds the size limit.
 pub(crate) fn read_start(path: &Path) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
     File::open(path).ok()?.take(STREAM.limit).read_to_end(&mut bytes).ok()?;
     Some(bytes)
 }
 
-/// Reads one line that a person types; nothing at the end of the input.
+/// Reads one trimmed line from stdin; `None` at the end of the input.
 pub(crate) fn read_answer() -> Result<Option<String>, Diagnostics> {
     let mut line = Vec::new();
     let read = io::stdin().lock().take(LONGEST_ANSWER).read_until(b'\n', &mut line);
@@ -96,7 +95,7 @@ fn file(path: &Path, expected: &Expected) -> Result<(String, Vec<u8>), Diagnosti
     limited(name, file, metadata.map_or(0, |metadata| metadata.len()), expected)
 }
 
-/// Reads an input of about this size, up to the limit and one byte: a pipe and a device have no size to look at.
+/// Reads one byte more than the limit to detect oversized input, because pipes and devices report no size.
 fn limited(name: String, input: impl Read, size: u64, expected: &Expected) -> Result<(String, Vec<u8>), Diagnostics> {
     // With one spare byte, `read_to_end` finds the end without doubling the buffer.
     let mut bytes = Vec::with_capacity(usize::try_from(size.min(expected.limit) + 1).unwrap_or(0));

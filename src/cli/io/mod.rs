@@ -1,6 +1,6 @@
-//! The only place that touches the machine: environment, standard streams and files.
+//! All I/O of the command line: environment variables, standard streams and files.
 //!
-//! It works under WASI as well: no processes, no signals, no terminal beyond asking whether there is one.
+//! The code must also run under WASI, so it uses no subprocesses, no signals, and no terminal API except `is_terminal`.
 
 mod directory;
 mod file;
@@ -26,48 +26,48 @@ pub(crate) use file::{expect_free, overwrite_file, write_new_file, write_secret_
 pub(crate) use input::{CLUSTER, Expected, STREAM, TEXT, is_stdin, read, read_answer, read_file, read_start};
 pub(crate) use tree::search;
 
-/// How many bytes are written at once: a usual cluster as a whole.
+/// The size of the stdout buffer. The manifests of a typical cluster fit into one write.
 const CHUNK: usize = 64 << 10;
 
-/// What is told to someone whose files the program cannot see, because its host shows it none.
+/// The messages for a WebAssembly host that gives the program no file system access.
 #[derive(Clone, Copy, Debug)]
 pub struct Sealed {
-    /// Why there is no file.
+    /// Why files cannot be opened.
     pub reason: &'static str,
-    /// How text gets in.
+    /// The help for a failed read: how to pass input instead.
     pub read: &'static str,
-    /// How text gets out.
+    /// The help for a failed write: how to get output instead.
     pub write: &'static str,
-    /// All of it, for the help.
+    /// The paragraph that is appended to `--help`.
     pub note: &'static str,
 }
 
 static SEALED: OnceLock<Sealed> = OnceLock::new();
 
-/// Says once and for all that the host shows the program no files.
+/// Declares that the host provides no file system access. Only the first call has an effect.
 pub fn seal(sealed: Sealed) {
     SEALED.get_or_init(|| sealed);
 }
 
-/// Returns what is told where the host shows the program no files.
+/// Returns the messages passed to [`seal`]; `None` if the program has file system access.
 pub(crate) fn sealed() -> Option<Sealed> {
     SEALED.get().copied()
 }
 
-/// The variable that names the file of the report.
+/// The environment variable with the path of the post-render report.
 pub(crate) const REPORT: &str = "RMQ_REPORT";
 
-/// Every variable of the environment that is read; a sandbox hands over no others.
+/// Every environment variable that the program reads. The launcher passes only these into its sandbox.
 pub(crate) const VARIABLES: [&str; 8] =
     ["CLICOLOR_FORCE", "HELM_NAMESPACE", "HELM_PLUGIN_NAME", "LANG", "LC_ALL", "LC_MESSAGES", "NO_COLOR", REPORT];
 
-/// Returns a variable of the environment that is set to something.
+/// Returns an environment variable, unless it is unset or empty.
 pub(crate) fn variable(name: &str) -> Option<OsString> {
     debug_assert!(VARIABLES.contains(&name), "{name} is not among the variables that are read");
     std::env::var_os(name).filter(|value| !value.is_empty())
 }
 
-/// Returns the language of the user: Chinese when the environment says so, else English.
+/// Returns Chinese if the locale starts with `zh`, and English otherwise.
 pub(crate) fn language() -> Language {
     match ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(variable) {
         Some(language) if language.to_string_lossy().starts_with("zh") => Language::Chinese,
@@ -75,17 +75,15 @@ pub(crate) fn language() -> Language {
     }
 }
 
-/// Returns true when someone can read stderr as it is written.
 pub(crate) fn stderr_is_terminal() -> bool {
     io::stderr().is_terminal()
 }
 
-/// Returns true when someone can read stdout as it is written.
 pub(crate) fn stdout_is_terminal() -> bool {
     io::stdout().is_terminal()
 }
 
-/// Returns true when questions can be asked: on stderr, and answered on stdin.
+/// Returns true if the program can prompt on stderr and read the answers from stdin.
 pub(crate) fn is_interactive() -> bool {
     io::stdin().is_terminal() && stderr_is_terminal()
 }
@@ -94,17 +92,17 @@ pub(crate) fn is_folder(path: &Path) -> bool {
     std::fs::metadata(path).is_ok_and(|metadata| metadata.is_dir())
 }
 
-/// Writes to stdout; a closed pipe is no error.
+/// Writes to stdout. A broken pipe is not an error.
 pub(crate) fn write_stdout(text: &str) -> Result<(), Diagnostics> {
     write_stdout_in_pieces([text])
 }
 
-/// Writes one text after another to stdout; a closed pipe is no error.
+/// Writes several strings to stdout without concatenating them first.
 pub(crate) fn write_stdout_in_pieces<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<(), Diagnostics> {
     write_stdout_as(Encoding::default(), texts)
 }
 
-/// Writes one text after another to stdout, as the input was written that they are given back for.
+/// Writes several strings to stdout in the encoding of the input, including its byte order mark.
 pub(crate) fn write_stdout_as<'a>(
     encoding: Encoding,
     texts: impl IntoIterator<Item = &'a str>,
@@ -112,7 +110,6 @@ pub(crate) fn write_stdout_as<'a>(
     write_all([encoding.mark().into()].into_iter().chain(texts.into_iter().map(|text| encoding.encode(text))))
 }
 
-/// Writes bytes to stdout that need not be text; a closed pipe is no error.
 pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
     write_all([bytes.into()])
 }
@@ -130,7 +127,7 @@ fn write_all<'a>(pieces: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), 
     }
 }
 
-/// Writes to stderr; when that fails there is nobody left to tell.
+/// Writes to stderr. Errors are ignored, because they cannot be reported anywhere.
 pub(crate) fn write_stderr(text: &str) {
     let _ = io::stderr().lock().write_all(text.as_bytes());
 }
@@ -146,7 +143,7 @@ fn unwritable(path: &Path, error: &io::Error) -> Diagnostics {
     refuse(say!("cannot write `{}`: {}", name, reason(error)), &way_out(name, error))
 }
 
-/// Returns why the host shows no such file; nothing for the standard streams, which every host has.
+/// Like [`sealed`], but `None` for the standard streams, which every host provides.
 fn sealed_file(name: &str) -> Option<Sealed> {
     if name.starts_with("<std") { None } else { sealed() }
 }
@@ -162,7 +159,7 @@ const LOOP: i32 = match () {
     () => 62,
 };
 
-/// Returns the same words for the same failure on every system.
+/// Describes an I/O error with the same wording on every operating system.
 fn reason(error: &io::Error) -> String {
     match error.kind() {
         #[cfg(target_os = "wasi")]

@@ -1,7 +1,7 @@
-//! Files that are written under another name, and get their own when they are whole.
+//! Atomic writes: a file is written under a temporary name, and renamed when it is complete.
 //!
-//! **Invariant:** a file under its own name is never in parts, never missing and never removed, whatever ends this run,
-//! and however many others write into the same folder.
+//! **Invariant:** the target file is never partially written, missing or removed, even if this process is killed or
+//! other processes write to the same directory.
 
 use std::fs::{self, OpenOptions};
 use std::hash::{BuildHasher as _, RandomState};
@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 
 use crate::sys::place;
 
-/// How often a part is written again after another run has removed it as left over. Each run does so once, at its start.
+/// Limits the retries after a concurrent run has removed our temporary file. Each run cleans up once, at its start.
 const TRIES: usize = 100;
 
-/// A file under a temporary name. It is removed unless it gets its final name.
+/// A file with a temporary name. It is removed on drop, unless it was renamed.
 pub(super) struct Part<'a> {
     path: PathBuf,
     text: &'a str,
@@ -21,7 +21,7 @@ pub(super) struct Part<'a> {
 
 impl<'a> Part<'a> {
     pub(super) fn write(folder: &Path, text: &'a str) -> io::Result<Self> {
-        // The number is random: if a name that another run has removed came again, that run could move a part of ours.
+        // The name is random. If a name were reused after a cleanup, its first owner could rename our file.
         let number = RandomState::new().hash_one(0);
         let path = folder.join(format!(".{number:016x}{}", place::ENDING));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;
@@ -29,7 +29,7 @@ impl<'a> Part<'a> {
         file.write_all(text.as_bytes()).map(|()| part)
     }
 
-    /// Gives the file its name, by `fs::rename` or a relative of it.
+    /// Moves the file to `to` with `rename`, which is `fs::rename` or an equivalent.
     pub(super) fn put(mut self, to: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
         for _ in 1..TRIES {
             match rename(&self.path, to) {
@@ -49,7 +49,7 @@ impl Drop for Part<'_> {
     }
 }
 
-/// Removes the temporary files that killed runs have left. A run that is still going writes its file again.
+/// Removes temporary files left by killed runs. A concurrent run that loses its file writes it again.
 pub(super) fn clear(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         if entry.file_name().to_str().is_some_and(place::is_part) {

@@ -1,4 +1,4 @@
-//! Lists the files below a directory that can describe RocketMQ, and everything that the search leaves out.
+//! Lists the files under a directory that can describe RocketMQ, and every path that the search skips.
 
 use std::fs;
 use std::io;
@@ -9,18 +9,18 @@ use crate::diagnostic::{Diagnostics, say};
 use super::{reason, refuse};
 
 const EXTENSIONS: [&str; 5] = ["yaml", "yml", "json", "conf", "properties"];
-/// Directories that build tools and package managers fill.
+/// Directories that build tools and package managers generate.
 const GENERATED: [&str; 3] = ["node_modules", "target", "vendor"];
-/// The most files with these extensions below one directory.
+/// The maximum number of candidate files under the root directory.
 const MAX_FILES: usize = 10_000;
-/// The most entries below linked directories: a link can lead to the whole file system.
+/// The maximum number of entries under linked directories. A link can point to the root of the file system.
 const MAX_LINKED_ENTRIES: usize = 10_000;
 
 /// The result of a search. Every list is sorted.
 #[derive(Debug, Default)]
 pub(crate) struct Tree {
     pub(crate) files: Vec<PathBuf>,
-    /// The files that are symbolic links, or lie below one.
+    /// Files that are symbolic links, or are inside a linked directory.
     pub(crate) linked_files: Vec<PathBuf>,
     pub(crate) other_extensions: Vec<PathBuf>,
     /// Hidden and generated directories.
@@ -33,7 +33,7 @@ pub(crate) struct Tree {
     pub(crate) failed_links: Vec<(PathBuf, String)>,
 }
 
-/// Searches a directory.
+/// Searches a directory recursively.
 pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
     let (mut tree, mut directories, mut links) = (Tree::default(), vec![root.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {

@@ -1,4 +1,4 @@
-//! How clients come in: the part of the model that addresses, DNS and programs are made of.
+//! The client-facing part of a cluster model. Address lists, DNS configuration and sample clients derive from it.
 
 use std::collections::BTreeSet;
 
@@ -11,47 +11,47 @@ use crate::cluster::{
 use crate::rocketmq::ports;
 use crate::values::{DnsStrategy, Exposure, MessageType, ServiceType};
 
-/// Who answers where, and under which names.
+/// The endpoints of a cluster, and the settings that clients need to connect to them.
 #[derive(Clone, Debug)]
 pub struct Access {
-    /// Who described the cluster.
+    /// Whether the cluster was described by values or by manifests.
     pub road: Road,
-    /// Name and Kubernetes namespace.
+    /// The release name and the namespace.
     pub release: Release,
-    /// RocketMQ's own `brokerClusterName`.
+    /// RocketMQ's `brokerClusterName`.
     pub cluster_name: String,
     /// The DNS domain of the Kubernetes cluster.
     pub cluster_domain: String,
-    /// How the cluster DNS is made to answer the names that are advertised.
+    /// How the cluster DNS is configured to resolve the advertised names.
     pub dns_strategy: Fact<DnsStrategy>,
-    /// The nodes.
+    /// The Kubernetes nodes, with their addresses.
     pub nodes: Fact<Vec<ClusterNode>>,
-    /// How clients outside come in.
+    /// How the cluster is exposed to external clients.
     pub external: External,
-    /// Everything that clients connect to: the name servers, then the brokers by group and ordinal.
+    /// The name servers, followed by the brokers in the order of group and ordinal.
     pub endpoints: Vec<Endpoint>,
-    /// What else is connected to: controllers in Pods of their own, proxies, the console, and the metrics.
+    /// The other endpoints: standalone controllers, proxies, RocketMQ Dashboard and metrics.
     pub services: Vec<Endpoint>,
-    /// True when Kubernetes chooses node ports of name servers, so that only the running cluster knows them.
+    /// True if Kubernetes allocates the name servers' node ports, so that only the live cluster knows them.
     pub has_chosen_ports: bool,
-    /// True when there is a Pod for `mqadmin`.
+    /// True if there is a toolbox Pod for `mqadmin`.
     pub has_toolbox: bool,
-    /// True when clients need an account.
+    /// True if ACL is enabled, so that clients need credentials.
     pub has_accounts: bool,
-    /// Whether clients speak TLS.
+    /// Whether clients use TLS.
     pub tls: Tls,
-    /// A topic of the values that takes any message without a special form.
+    /// The first topic in the values whose message type is `normal`.
     pub topic: Option<String>,
 }
 
-/// Whether clients speak TLS.
+/// Whether clients use TLS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tls {
-    /// No server does.
+    /// No server supports TLS.
     Nowhere,
-    /// Those that want to.
+    /// Servers accept both TLS and plaintext.
     Offered,
-    /// All of them.
+    /// Servers reject plaintext.
     Required,
 }
 
@@ -92,7 +92,7 @@ impl From<&Cluster> for Access {
 }
 
 impl Access {
-    /// Returns every host that a client may dial, as a certificate names them: a new Pod changes none.
+    /// Returns the hosts that a TLS certificate must cover. Pod names are wildcards, so that new Pods are covered too.
     pub fn hosts(&self) -> BTreeSet<String> {
         let in_headless = |one: &Endpoint| one.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
         let of_service = |one: &Endpoint| {
@@ -139,7 +139,7 @@ fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
     }
 }
 
-/// Any live node serves the node port of a name server, so with fewer nodes than name servers they are shared.
+/// Every node serves a name server's node port, so name servers share nodes if there are too few.
 fn name_server_at_node(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<Outside> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);
@@ -176,14 +176,14 @@ fn broker(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> En
     }
 }
 
-/// Returns how clients reach a Pod that has a name of its own, if names are advertised.
+/// Returns the external address of a Pod. It includes the Pod's DNS name if the cluster advertises names.
 fn outside(cluster: &Cluster, pod: &str, entrance: &Entrance, port: u32) -> Outside {
     let is_named = *cluster.external.advertise == Advertised::Name;
     let name = is_named.then(|| naming::outside(pod, &cluster.external.domain));
     Outside { name, ..Outside::at(entrance.clone(), port) }
 }
 
-/// The proxies have a port for each protocol.
+/// Returns one endpoint for gRPC and one for the remoting protocol.
 fn proxies(cluster: &Cluster) -> Vec<Endpoint> {
     let Some(proxies) = &cluster.proxies else { return Vec::new() };
     let name = naming::proxies(&cluster.release.name);

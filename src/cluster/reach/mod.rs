@@ -1,4 +1,4 @@
-//! Where clients find the processes of a cluster: which host and port, inside the Kubernetes cluster and outside.
+//! The hosts and ports at which clients reach a cluster, from inside and from outside of Kubernetes.
 
 mod access;
 mod position;
@@ -12,52 +12,52 @@ use crate::rocketmq::ports;
 pub use access::{Access, Tls};
 pub use position::{Connection, Name, Position, Reach, Resolver, Verdict};
 
-/// A process that clients connect to.
+/// A server port that clients connect to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endpoint {
-    /// What it is.
+    /// The component that listens on the port.
     pub role: Role,
-    /// Its Pod.
+    /// The name of the Pod.
     pub pod: String,
-    /// The Service that leads to it from outside, where there is one.
+    /// The name of the Service that exposes the Pod externally, if there is such a Service.
     pub service: String,
-    /// The full DNS name of its Pod.
+    /// The fully qualified DNS name of the Pod.
     pub fqdn: String,
-    /// The port that its process listens on.
+    /// The port that the process listens on.
     pub port: u32,
-    /// The ports that only the other members of its group dial. For a proxy with a non-default port: its protocol.
+    /// The ports that only peers in the same group connect to. For a proxy with a non-default port, its protocol.
     pub inner: Vec<(Listener, u32)>,
-    /// How clients outside come in, if they can.
+    /// The external address; `None` if the endpoint is not exposed.
     pub outside: Option<Outside>,
 }
 
 impl Endpoint {
-    /// Returns true for the port of a proxy at which clients speak gRPC.
+    /// Returns true for the gRPC port of a proxy.
     pub fn is_grpc(&self) -> bool {
         let by_number = self.port == u32::from(ports::PROXY_GRPC);
         self.role == Role::Proxy && self.inner.first().map_or(by_number, |(listener, _)| *listener == Listener::Grpc)
     }
 }
 
-/// How clients outside reach a process.
+/// The address at which external clients reach an endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outside {
-    /// The name of the process outside; absent where processes go by addresses.
+    /// The advertised DNS name; `None` if the cluster advertises addresses.
     pub name: Option<String>,
-    /// The node that leads there, or the Service whose load balancer does.
+    /// The name of the node, or of the `LoadBalancer` Service.
     pub at: String,
-    /// The address that the name must lead to: IPv4, or a DNS name that leads there.
+    /// The IPv4 address or DNS name of the node or load balancer. The advertised name must resolve to it.
     pub address: String,
-    /// The port there.
+    /// The port on the node or load balancer.
     pub port: u32,
-    /// False for a load balancer.
+    /// True for a node, false for a load balancer.
     pub is_node: bool,
 }
 
 impl Outside {
-    /// Stands for the address of a node, which manifests do not tell.
+    /// The placeholder for a node address, which manifests do not contain.
     pub const NODE: &str = "NODE";
-    /// The same for a load balancer.
+    /// The placeholder for a load balancer address.
     pub const LOAD_BALANCER: &str = "LOAD-BALANCER";
 
     fn at(Entrance { at, address, is_node }: Entrance, port: u32) -> Self {
@@ -69,7 +69,7 @@ impl Outside {
         [Self::NODE, Self::LOAD_BALANCER].contains(&self.address.as_str())
     }
 
-    /// Returns what clients dial: the name, else the address.
+    /// Returns the host that clients connect to: the advertised name if there is one, otherwise the address.
     pub fn host(&self) -> &str {
         self.name.as_deref().unwrap_or(&self.address)
     }

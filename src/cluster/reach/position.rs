@@ -1,7 +1,7 @@
-//! What a client needs where it runs: names that must resolve, ports that must be open, or why it cannot work.
+//! Decides whether a client can connect from a given position, and which names and ports it needs.
 //!
-//! A broker hands every client the same text `brokerIP1:listenPort`. So whether a client gets through is decided by what
-//! that text means where the client runs, and by nothing that the client could set.
+//! A broker advertises the same `brokerIP1:listenPort` to every client. Reachability therefore depends on how that
+//! address resolves and routes at the client's position, and not on any client setting.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -16,105 +16,105 @@ use crate::macros::words;
 use crate::values::{DnsStrategy, Exposure};
 
 words! {
-    /// Where a client runs, from the nearest to the farthest.
+    /// Where a client runs, ordered from nearest to farthest.
     Position {
-        /// In a Pod of the namespace of the cluster.
+        /// In a Pod in the RocketMQ cluster's namespace.
         SameNamespace = "same-namespace",
-        /// In a Pod of another namespace.
+        /// In a Pod in another namespace.
         OtherNamespace = "other-namespace",
-        /// In a Pod of another Kubernetes cluster.
+        /// In a Pod in another Kubernetes cluster.
         OtherCluster = "other-cluster",
-        /// On a machine outside.
+        /// On a machine outside of Kubernetes.
         Outside = "outside",
     }
 }
 
-/// Whether a client gets through.
+/// Whether a client can connect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// As things are, if nothing forbids the connections.
+    /// The client can connect, unless a firewall or policy blocks it.
     Works,
-    /// When somebody makes the names resolve.
+    /// The client can connect once DNS is configured to resolve the advertised names.
     WorksWithNames,
-    /// Whatever is done at the client.
+    /// The client cannot connect, whatever its configuration.
     Fails,
 }
 
-/// What a client needs at one position.
+/// The verdict and the connection requirements for a client at one position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reach {
-    /// Where it runs.
+    /// Where the client runs.
     pub position: Position,
-    /// Whether it gets through.
+    /// Whether the client can connect.
     pub verdict: Verdict,
     /// True if the verdict depends on something that the input does not show, or holds only for some clients.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_unsure: bool,
-    /// Why.
+    /// The reason for the verdict.
     pub reason: &'static str,
-    /// Why, in Chinese.
+    /// The reason in Chinese.
     #[serde(skip)]
     pub reason_zh: &'static str,
-    /// What mends it, or what is left to do.
+    /// How to fix the problem, or the remaining setup step.
     pub remedy: Option<&'static str>,
-    /// The same in Chinese.
+    /// The remedy in Chinese.
     #[serde(skip)]
     pub remedy_zh: Option<&'static str>,
-    /// The name servers to give to it, or for gRPC the proxies: `host:port`.
+    /// The `host:port` addresses to configure in the client: name servers, or proxies if the client uses one.
     pub name_servers: Vec<String>,
-    /// The names that must resolve there, name servers first.
+    /// The DNS names that the client must be able to resolve, name servers first.
     pub names: Vec<Name>,
-    /// What it connects to.
+    /// The TCP connections that the client opens.
     pub connections: Vec<Connection>,
-    /// What it connects to instead when it speaks gRPC, if it can.
+    /// The proxy that a gRPC client connects to instead, if one is reachable.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grpc: Option<Connection>,
 }
 
-/// A name that must resolve.
+/// A DNS name that the client must be able to resolve.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Name {
-    /// The name.
+    /// The DNS name.
     pub name: String,
-    /// What it must lead to: an address, or the Pod or Service that it stands for.
+    /// The target of the name: an address, a Pod or a Service.
     pub leads_to: String,
-    /// Who makes it resolve there.
+    /// The resolver that is responsible for the name.
     pub by: Resolver,
 }
 
-/// Who makes a name resolve.
+/// The resolver that is responsible for a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Resolver {
-    /// The DNS of the Kubernetes cluster, by itself.
+    /// The cluster DNS, without extra configuration.
     ClusterDns,
-    /// The DNS of the Kubernetes cluster, when somebody has told it (`rmq coredns`).
+    /// The cluster DNS, after it is configured with `rmq coredns`.
     ToldClusterDns,
-    /// The hosts file of the machine, or a DNS server that somebody has told.
+    /// The client's hosts file or DNS server, after the name is added to it.
     HostsFile,
-    /// The DNS of the network, in which a node or a load balancer has this name.
+    /// The network's DNS, which already has this name for a node or a load balancer.
     NetworkDns,
 }
 
-/// A connection that must not be blocked.
+/// A TCP connection that must not be blocked.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Connection {
-    /// What answers.
+    /// The component that accepts the connection.
     pub role: Role,
-    /// Its Pod, or the Service that leads to it.
+    /// The name of the Pod, or of the Service in front of it.
     pub pod: String,
-    /// Where it answers: the address of a node or load balancer, or the name of a Pod or Service.
+    /// The address of a node or load balancer, or the DNS name of a Pod or Service.
     pub host: String,
-    /// The TCP port there.
+    /// The TCP port on `host`.
     pub port: u32,
 }
 
 impl Reach {
-    /// Returns the verdict alone.
+    /// Creates a result without addresses, names or connections.
     pub(super) fn new(position: Position, verdict: Verdict, reason: Said, remedy: Option<Said>) -> Self {
         Self {
             position,
@@ -139,7 +139,7 @@ impl Position {
 }
 
 impl Access {
-    /// Returns what a client needs that runs there: to reach the brokers, or where it cannot, a proxy.
+    /// Returns the requirements of a client at a position. Falls back to a proxy if the brokers are unreachable.
     ///
     /// This considers addresses only. `Connectivity::answer` also checks Services and NetworkPolicies.
     pub fn reach(&self, position: Position) -> Reach {
@@ -150,13 +150,13 @@ impl Access {
         Reach { grpc, ..proxy.flatten().unwrap_or(brokers) }
     }
 
-    /// Returns what a client needs that works with brokers alone.
+    /// Returns the requirements of a client that connects directly to the brokers.
     pub fn reach_brokers(&self, position: Position) -> Reach {
         let endpoints = &self.endpoints;
         let (verdict, reason, remedy) = self.judge(position);
         let through: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
         let known = through.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
-        // Clients need only one name server, so those that are not exposed are left out.
+        // Clients need only one name server, so those that are not exposed are omitted.
         let has_exposed = servers(through).any(|server| server.outside.is_some());
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
         Reach {
@@ -172,7 +172,7 @@ impl Access {
         self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
     }
 
-    /// Judges brokers that advertise addresses which only Pods can reach.
+    /// Returns the verdict for brokers that advertise addresses which only Pods can reach.
     fn judge_internal(&self, position: Position) -> (Verdict, Said, Option<Said>) {
         match (self.road, position.is_in_cluster()) {
             (Road::Values, true) => (Verdict::Works, sentences::FULL_NAMES, None),
@@ -266,12 +266,12 @@ impl Access {
         }
     }
 
-    /// The cluster DNS can lead names to Services, but only Pods of this Kubernetes cluster ask it.
+    /// CoreDNS can rewrite advertised names to Services, but only Pods in this Kubernetes cluster query it.
     fn is_rewritten(&self, position: Position) -> bool {
         *self.dns_strategy == DnsStrategy::Rewrite && position.is_in_cluster()
     }
 
-    /// Name servers are given to clients in the Kubernetes cluster by their names there; brokers name themselves.
+    /// In-cluster clients use the internal names of name servers. For brokers, the advertised address decides.
     fn is_dialled_outside(&self, endpoint: &Endpoint, position: Position) -> bool {
         let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
         let leads_to_service = is_service || self.is_rewritten(position);
@@ -283,18 +283,18 @@ impl Access {
     }
 }
 
-/// The cluster DNS knows the names of Pods and Services by itself.
+/// Returns a Pod or Service name, which the cluster DNS resolves without extra configuration.
 pub(super) fn of_service(name: &str, leads_to: &str) -> Name {
     Name { name: name.to_owned(), leads_to: leads_to.to_owned(), by: Resolver::ClusterDns }
 }
 
-/// A node or a load balancer that the values give by name is dialled by it.
+/// Returns the DNS name of a node or load balancer, if the values specify a name instead of an IP address.
 pub(super) fn named(outside @ Outside { at, address, .. }: &Outside) -> Option<Name> {
     let is_name = address.parse::<IpAddr>().is_err() && !outside.is_placeholder();
     is_name.then(|| Name { name: address.clone(), leads_to: at.clone(), by: Resolver::NetworkDns })
 }
 
-/// Several processes can be behind one address.
+/// Removes duplicates and keeps the order. Several Pods can share one address.
 fn distinct<T: Clone + Ord>(all: impl Iterator<Item = T>) -> Vec<T> {
     let mut seen = BTreeSet::new();
     all.filter(|one| seen.insert(one.clone())).collect()
@@ -304,7 +304,7 @@ fn servers(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoint> {
     endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer)
 }
 
-/// A literal address needs no name, so a name server is given out by it.
+/// Returns `host:port` of a name server. External clients get its address, which needs no DNS setup.
 fn dialled(server: &Endpoint, position: Position) -> String {
     match &server.outside {
         Some(Outside { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),

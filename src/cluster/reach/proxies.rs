@@ -1,4 +1,4 @@
-//! What a client needs that knows the proxies alone, and nothing of the brokers behind them.
+//! The connection requirements of clients that use a proxy instead of connecting to the brokers.
 
 use super::position::{named, of_service};
 use super::sentences::{self, Said};
@@ -6,14 +6,14 @@ use super::{Access, Connection, Endpoint, Position, Reach, Verdict};
 use crate::cluster::Role;
 
 impl Access {
-    /// Returns what a client needs that runs there and speaks gRPC, which brokers do not.
+    /// Returns the requirements of a gRPC client at a position. Only proxies support gRPC.
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
         let refused = |reason: Said, remedy: Said| Reach::new(position, Verdict::Fails, reason, Some(remedy));
         let Some(proxy) = self.proxy(true) else { return refused(sentences::NO_PROXY, sentences::HAVE_PROXIES) };
         through(proxy, position).unwrap_or_else(|| refused(sentences::PROXIES_INSIDE, sentences::OPEN_PROXIES))
     }
 
-    /// Returns the same for a client that speaks remoting, if it gets through a proxy.
+    /// Returns the requirements of a remoting client that uses a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
         let reach = through(self.proxy(false)?, position)?;
         let (reason, reason_zh) = sentences::ONLY_PROXIES;

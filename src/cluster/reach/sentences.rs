@@ -1,4 +1,4 @@
-//! What is said about a position: why a client gets through there or not, and what is left to do.
+//! The reasons why a client can or cannot connect, and the remedies.
 
 /// A sentence in English and in Chinese.
 pub(super) type Said = (&'static str, &'static str);

@@ -1,21 +1,21 @@
-//! Secrets that are known by their own form, whatever stands before them.
+//! Detects secrets by their format: private keys, access tokens, and passwords in URLs.
 
 use std::ops::Range;
 
-/// How private keys begin, and what their base64 begins with.
+/// The start of a PEM block, in plain text and in base64.
 const BEGIN: &str = "-----BEGIN";
 const ENCODED_BEGIN: &str = "LS0tLS1CRUdJTi";
-/// What follows in the base64 of a certificate and of a public key.
+/// What follows `ENCODED_BEGIN` in a certificate and in a public key, which are not secret.
 const ENCODED_PUBLIC: [&str; 2] = ["BDRVJU", "BQVUJM"];
 
-/// How keys and tokens of well-known services begin: AWS, Alibaba Cloud, GitHub, GitLab, Google, Slack, and any JWT.
+/// The prefixes of well-known keys and tokens: AWS, Alibaba Cloud, GitHub, GitLab, Google, Slack, and any JWT.
 const KEYS: [&str; 10] = ["AKIA", "ASIA", "LTAI", "ghp_", "ghs_", "github_pat_", "glpat-", "AIza", "xox", "eyJ"];
-/// Shorter words that begin like a key are none.
+/// Shorter words are not treated as keys, even if they have a known prefix.
 const SHORTEST_KEY: usize = 16;
-/// A password further from the name of its user is not looked for: a hostile text would take for ever.
+/// Limits the search for the `@` after a user name, which would otherwise take quadratic time on hostile input.
 const LONGEST_PASSWORD: usize = 512;
 
-/// Returns the place of the secret that this word begins or announces.
+/// Returns the range of the secret that starts with this word or follows it.
 pub(super) fn place(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     if name.ends_with(BEGIN) {
@@ -35,7 +35,7 @@ pub(super) fn place(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     secret.map(|secret| word.end + secret.start..word.end + secret.end)
 }
 
-/// Returns the length up to the end of a private key, from behind its `BEGIN` on.
+/// Returns the remaining length of a PEM private key. `rest` starts after its `BEGIN`.
 fn private_key(rest: &str) -> Option<usize> {
     rest.split_once("-----").filter(|(label, _)| label.contains("PRIVATE"))?;
     let end = rest.find("-----END").map(|end| end + "-----END".len());
@@ -43,7 +43,7 @@ fn private_key(rest: &str) -> Option<usize> {
     Some(end.unwrap_or(rest.len()))
 }
 
-/// Returns the length of the base64 that goes on here, over whole lines.
+/// Returns the length of the base64 text at the start of `rest`. Only complete lines count as continuation lines.
 fn encoded(rest: &str) -> usize {
     let is_part = |letter: char| letter.is_ascii_alphanumeric() || letter.is_whitespace() || "+/=".contains(letter);
     let Some(end) = rest.find(|letter| !is_part(letter)) else { return rest.len() };
@@ -54,7 +54,7 @@ fn end_of_word(rest: &str) -> usize {
     rest.find(|letter: char| letter.is_whitespace() || "\"'\\,;`{}[]()".contains(letter)).unwrap_or(rest.len())
 }
 
-/// The credentials behind `Bearer` or `Basic`; `basic settings` and `bearer token` are prose.
+/// Finds the credentials after `Bearer` or `Basic`. Prose such as `basic settings` and `bearer token` is ignored.
 fn credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
     let value = rest.trim_start_matches(' ');
     let start = rest.len() - value.len();
@@ -64,7 +64,7 @@ fn credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
     (start > 0 && !is_prose).then(|| start..start + length)
 }
 
-/// The password of `user:password@host`, with or without a scheme before it.
+/// Finds the password in `user:password@host`, with or without a scheme.
 fn password(rest: &str) -> Option<Range<usize>> {
     if !rest.starts_with(':') {
         return None;
@@ -77,7 +77,7 @@ fn password(rest: &str) -> Option<Range<usize>> {
         None => 1,
     };
     let password = user.get(start..)?;
-    // `registry:5000/image:tag@sha256:…` names an image.
+    // `registry:5000/image:tag@sha256:…` is an image reference.
     let is_port = password.split_once('/').is_some_and(|(port, _)| port.bytes().all(|digit| digit.is_ascii_digit()));
     (!is_port && !host.starts_with("sha256:")).then_some(start..user.len())
 }

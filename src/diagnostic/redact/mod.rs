@@ -1,9 +1,9 @@
-//! What in a text is secret: by the name before it, or by its own form.
+//! Detects and masks secrets in text, by the key that precedes them or by their format.
 //!
-//! Whatever shows a text of the user asks here first: values, findings, source windows, reports, diffs. Only the text
-//! itself is looked at, so the answer also holds for what cannot be read.
+//! All output that quotes user input goes through this module: values, diagnostics, source excerpts, reports and diffs.
+//! The detection is textual, so it also works on input that does not parse.
 //!
-//! **Invariant:** where the end of a secret is not sure, it reaches to the end of the text.
+//! **Invariant:** if the end of a secret is uncertain, the mask extends to the end of the text.
 
 mod form;
 mod named;
@@ -16,10 +16,10 @@ use serde::de::IgnoredAny;
 
 pub(crate) use public::{is_free_text, is_public_field, is_public_map};
 
-/// What stands in the place of a secret.
+/// The replacement text for a secret.
 pub const MASK: &str = "********";
 
-/// What the name of a secret holds, in lower case and without separators.
+/// Substrings that mark a key as secret. They are matched in lower case and without separators.
 ///
 /// The last three do not look secret, but RocketMQ and Kubernetes keep secrets there.
 const WORDS: [&str; 12] = [
@@ -37,10 +37,10 @@ const WORDS: [&str; 12] = [
     "stringdata",
 ];
 
-/// Names that are secret as a whole, or after a separator: `DB_PASS`.
+/// Words that mark a key as secret if they are the whole key or its last segment, as in `DB_PASS`.
 const LAST_WORDS: [&str; 3] = ["pass", "pwd", "authorization"];
 
-/// Endings of names that hold one of these words but only refer to a Secret or a file.
+/// Suffixes of keys that contain a secret word, but only refer to a Secret, a file or another non-secret value.
 const REFERENCES: [&str; 11] = [
     "secretname",
     "secretref",
@@ -55,16 +55,16 @@ const REFERENCES: [&str; 11] = [
     "path",
 ];
 
-/// Kinds of text: how much of it a name makes secret.
+/// The kind of text to search, which determines the syntax that is recognised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Text {
-    /// A single value: only a separator makes a secret of what stands behind a name.
+    /// A single value. A key must be followed by `:` or `=`, unless it is a command-line option.
     Value,
-    /// Lines of a file: `value:` is that of a variable whose name says nothing, and a blank is a separator too.
+    /// Lines of a file. Whitespace also separates a key from its value, and every `value:` field counts as secret.
     Lines,
 }
 
-/// Returns true when the name of a key, a variable or an option says that its value is secret.
+/// Returns true if the name of a key, variable or option suggests that its value is secret.
 pub fn is_name(name: &str) -> bool {
     let plain = plain(name);
     let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
@@ -72,7 +72,7 @@ pub fn is_name(name: &str) -> bool {
         || WORDS.iter().any(|word| plain.contains(word)) && !REFERENCES.iter().any(|end| plain.ends_with(end))
 }
 
-/// Returns true when a mapping below this name is not secret as a whole: `secret: {secretName: a}` of a volume.
+/// Returns true if a mapping under this key is not itself secret, such as `secret: {secretName: a}` in a volume.
 pub fn is_group(name: &str) -> bool {
     let plain = plain(name);
     ["secret", "secrets", "token", "tokens"].iter().any(|end| plain.ends_with(end))
@@ -82,7 +82,7 @@ fn plain(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
 }
 
-/// Returns the places of all secrets in a text, in order.
+/// Returns the byte ranges of all secrets in a text, in order.
 pub fn places(text: &str, kind: Text) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut from = 0;
@@ -97,7 +97,7 @@ pub fn places(text: &str, kind: Text) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns the next letters that may be a name or a secret.
+/// Returns the next run of characters that could be a key or a secret.
 fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
     let is_part = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '_' | '-' | '.');
     let start = from + text.get(from..)?.find(is_part)?;
@@ -105,9 +105,9 @@ fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
     Some(start..start + rest.find(|letter| !is_part(letter)).unwrap_or(rest.len()))
 }
 
-/// Returns a text with the mask in the place of each secret.
+/// Replaces each secret in a text with [`MASK`].
 pub fn hide(text: &str, kind: Text) -> String {
-    // In broken JSON the end of a value is unknown, so everything behind the first secret is dropped.
+    // In invalid JSON the end of a value is unknown, so everything after the first secret is dropped.
     let is_broken = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
     let mut shown = String::new();
     let mut from = 0;
@@ -122,7 +122,7 @@ pub fn hide(text: &str, kind: Text) -> String {
     shown + text.get(from..).unwrap_or_default()
 }
 
-/// Returns a message without the secrets in what it quotes: all that stands between backticks.
+/// Masks the secrets in the parts of a message that are between backticks.
 pub fn hide_in_quotes(message: &str) -> String {
     if !message.contains('`') {
         return message.to_owned();

@@ -1,4 +1,4 @@
-//! Secrets behind a name: `password: x`, `-Da.password=x`, `"password":"x"`, `--password x`.
+//! Detects secrets by their key: `password: x`, `-Da.password=x`, `"password":"x"`, `--password x`.
 
 use std::ops::Range;
 
@@ -7,7 +7,7 @@ use super::{Text, is_group, is_name};
 const QUOTES: [char; 3] = ['\\', '"', '\''];
 const BLANKS: [char; 2] = [' ', '\t'];
 
-/// Returns the place of the value that stands behind this word, when the word makes it a secret.
+/// Returns the range of the value after `word`, if `word` is the key of a secret.
 pub(super) fn place(text: &str, word: &Range<usize>, kind: Text) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     let value = value(name, rest, kind)?;
@@ -24,18 +24,18 @@ pub(super) fn place(text: &str, word: &Range<usize>, kind: Text) -> Option<Range
     (!is_plain).then_some(secret)
 }
 
-/// Returns true for options of Java and nothing else: they have names of their own, by which secrets in them are found.
+/// Returns true if the value has only JVM options. Secrets in them are detected by the names of the options.
 fn is_for_java(value: &str) -> bool {
     let is_option = |word: &str| {
         let is_known = ["-Xm", "-Xs", "-XX:", "-Xlog"].iter().any(|start| word.starts_with(start));
         is_known || word == "-server" || word.starts_with("-D") && word.contains('=')
     };
-    // A block begins with how its lines are joined.
+    // Skip the header of a YAML block scalar.
     let mut words = value.split_whitespace().skip_while(|word| word.starts_with(['>', '|'])).peekable();
     words.peek().is_some() && words.all(is_option)
 }
 
-/// Returns the rest of the text from the value of a name on, if there is one.
+/// Returns the text from the start of a key's value, or `None` if no value follows the key.
 fn value<'a>(name: &str, rest: &'a str, kind: Text) -> Option<&'a str> {
     let behind = rest.trim_start_matches(QUOTES);
     let next = behind.trim_start_matches(BLANKS);
@@ -45,14 +45,14 @@ fn value<'a>(name: &str, rest: &'a str, kind: Text) -> Option<&'a str> {
     if !name.starts_with('-') {
         return Some(next).filter(|next| kind == Text::Lines && name != "value" && next.len() < behind.len());
     }
-    // The argument of an option, which may be an item of its own.
+    // The argument of a command-line option may be a separate list item.
     let next = behind.trim_start_matches([' ', '\t', '\r', '\n', ',']);
     let argument = next.strip_prefix("- ").unwrap_or(next);
     let is_option = argument.trim_start_matches(QUOTES).starts_with('-');
     Some(argument).filter(|argument| !is_option && argument.len() < behind.len())
 }
 
-/// Returns true when a value is a mapping, or a list of some.
+/// Returns true if a value is a mapping or a list of mappings.
 fn is_collection(value: &str) -> bool {
     let first = value.trim_start();
     let is_below = value.starts_with(['\r', '\n']);
@@ -61,7 +61,7 @@ fn is_collection(value: &str) -> bool {
         || is_below && first.lines().next().is_some_and(|line| line.contains(':'))
 }
 
-/// Returns where the quote ends that begins at `from`: `depth` backslashes stand before each quote of its kind.
+/// Returns the end of the quoted string that starts at `from`. Its quotes are escaped with `depth` backslashes.
 fn closing(text: &str, from: usize, depth: usize, quote: char) -> usize {
     let rest = text.get(from..).unwrap_or_default();
     let is_closing = |at: &usize| {
@@ -76,7 +76,7 @@ fn closing(text: &str, from: usize, depth: usize, quote: char) -> usize {
     end.map_or(text.len(), |end| from + end - depth)
 }
 
-/// Returns the end of the line, or of the lines below it that belong to the key at `key`.
+/// Returns the end of an unquoted value, including the following lines that are nested under the key at offset `key`.
 fn end_of_block(text: &str, key: usize, from: usize) -> usize {
     let before = text.get(..key).unwrap_or_default().trim_end_matches(QUOTES);
     let column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);

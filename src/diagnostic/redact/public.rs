@@ -44,7 +44,7 @@ pub(crate) fn is_public_map(name: &str) -> bool {
     MAPS.contains(&name)
 }
 
-/// Returns true for a field that can hold a password that neither its name nor its form reveals.
+/// Returns true for a field that can hold a password which neither its name nor its format reveals.
 pub(crate) fn is_free_text(name: &str) -> bool {
     FREE_TEXT.contains(&name)
 }

@@ -30,11 +30,11 @@ fn names_that_promise_a_secret() {
     }
 }
 
-/// Texts in which every `X`, and what stands between two, is secret.
+/// In these inputs, every `X` and any text between two of them is secret.
 #[test]
 fn secrets_are_found_in_values() {
     for (text, want) in [
-        // Behind names.
+        // Detected by key.
         ("-Da.password=X -Xss1m", "-Da.password=********"),
         ("--password X", "--password ********"),
         ("a=b\npassword = X\nc=d", "a=b\npassword = ********\nc=d"),
@@ -43,7 +43,7 @@ fn secrets_are_found_in_values() {
         ("--token='X' --user=y", "--token='********' --user=y"),
         ("password: 'X''X' # y", "password: '********' # y"),
         ("password=X`X", "password=********"),
-        // JSON, whole, in a text, and broken.
+        // JSON: valid, embedded in a string, and invalid.
         (r#"{"username":"u","password":"X"}"#, r#"{"username":"u","password":"********"}"#),
         (r#"{"password":"X\",X", "user": "u"}"#, r#"{"password":"********", "user": "u"}"#),
         ("{\n  \"password\" : \"X\",\n  \"a\": 1\n}", "{\n  \"password\" : \"********\",\n  \"a\": 1\n}"),
@@ -52,7 +52,7 @@ fn secrets_are_found_in_values() {
         (r#"{"user":"u","password":"X}"#, r#"{"user":"u","password":"********"#),
         ("{\"password\":\"X\nX", "{\"password\":\"********"),
         ("{'password':'X'}", "{'password':'********"),
-        // By their form.
+        // Detected by format.
         ("mysql://root:X@db:3306/a", "mysql://root:********@db:3306/a"),
         ("jdbc:mysql://root:X@X@db/a b@c", "jdbc:mysql://root:********@db/a b@c"),
         ("redis://:X/X@db", "redis://:********@db"),

@@ -9,15 +9,15 @@ use super::{MASK, is_public_field};
 const COMMANDS: &str = "bash cat cd cp echo exec export java mqadmin mqbroker mqcontroller mqnamesrv mqproxy mqshutdown \
                         nohup sed sh sleep tail broker controller namesrv proxy true false null";
 
-/// Decides which words may be shown.
+/// Decides which words of free text may be shown.
 pub(crate) struct Words<'a> {
-    /// Words that the reader sees anyway, or that `rmq` wrote itself.
+    /// Words that the output already shows elsewhere, or that `rmq` generated.
     pub(crate) public: Vec<&'a str>,
     /// Matches the config keys whose values are not secret.
     pub(crate) is_setting: fn(&str) -> bool,
 }
 
-/// What the previous words say about the next one.
+/// What the previous words imply about the next word.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Context {
     Unknown,
@@ -61,7 +61,7 @@ impl Words<'_> {
         hidden
     }
 
-    /// Returns how many bytes of a word are shown, and what the word says about the next one.
+    /// Returns how many leading bytes of a word may be shown, and the context for the next word.
     fn judge(&self, word: &str, rest: &str, context: Context) -> (usize, Context) {
         let all = word.len();
         if context == Context::Setting {
@@ -118,7 +118,7 @@ pub(crate) fn words(line: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Returns the words of a text.
+/// Like [`words`], but returns the strings instead of their ranges.
 pub(crate) fn word_texts(text: &str) -> impl Iterator<Item = &str> {
     words(text).into_iter().filter_map(|word| text.get(word))
 }

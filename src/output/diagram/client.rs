@@ -1,4 +1,4 @@
-//! A client, and its way to the cluster.
+//! Draws a client and its connection to the cluster.
 
 use super::loss::Outage;
 use super::pen::{Font, Pen, Point, fit};
@@ -20,7 +20,6 @@ pub(super) fn who(client: &Client, picture: &Picture, language: Language) -> Str
     name.text(language).to_owned()
 }
 
-/// Returns whether it gets through.
 pub(super) fn verdict(client: &Client, language: Language) -> String {
     if let Some(outage) = client.outage {
         return outage.text(language);
@@ -34,7 +33,7 @@ pub(super) fn verdict(client: &Client, language: Language) -> String {
     }
 }
 
-/// Returns the classes that give it its colour.
+/// Returns the CSS classes that colour a client.
 pub(super) fn state(client: &Client) -> &'static str {
     match (client.outage, signed(client)) {
         (Some(Outage::Pause(..)), _) => "good back",
@@ -45,7 +44,7 @@ pub(super) fn state(client: &Client) -> &'static str {
     }
 }
 
-/// Returns what its sign says: whoever is cut off for a moment gets through again.
+/// Returns the verdict that the status icon shows. A short pause counts as working.
 pub(super) fn signed(client: &Client) -> Verdict {
     match client.outage {
         None if client.is_unsure => Verdict::WorksWithNames,
@@ -56,7 +55,7 @@ pub(super) fn signed(client: &Client) -> Verdict {
     }
 }
 
-/// Draws a tick or a bar in a circle, or an exclamation mark in a diamond: they are told apart without colour.
+/// Draws a tick or a bar in a circle, or an exclamation mark in a diamond. The icons differ in shape, not only colour.
 pub(super) fn sign(pen: &mut Pen, (x, y): Point, verdict: Verdict) {
     match verdict {
         Verdict::Works => {
@@ -74,7 +73,7 @@ pub(super) fn sign(pen: &mut Pen, (x, y): Point, verdict: Verdict) {
     }
 }
 
-/// Draws a way that ends at the cluster.
+/// Draws an arrow to the cluster. It is dashed if the client first needs DNS configuration.
 pub(super) fn arrow(pen: &mut Pen, (x, from): Point, to: i32, verdict: Verdict) {
     let down = if to > from { 1 } else { -1 };
     let neck = to - down * 8;
@@ -83,12 +82,12 @@ pub(super) fn arrow(pen: &mut Pen, (x, from): Point, to: i32, verdict: Verdict) 
     pen.path(&format!("M{} {neck}h10l-5 {}z", x - 5, down * 8), "sign");
 }
 
-/// Draws a way that is closed: a short line with a bar across it.
+/// Draws a blocked connection: a short line that ends in a bar.
 pub(super) fn stump(pen: &mut Pen, (x, from): Point, down: i32) {
     pen.path(&format!("M{x} {from}v{}m-8 0h16", down * 22), "way");
 }
 
-/// Draws a client and its way to the cluster, whose edge is at `tip`.
+/// Draws a client's box and its connection. `tip` is the y coordinate of the cluster's edge.
 pub(super) fn way_in(pen: &mut Pen, picture: &Picture, language: Language, one: &Client, place: (Point, i32, i32)) {
     let ((x, y), width, tip) = place;
     let down = if tip > y { 1 } else { -1 };
@@ -105,7 +104,7 @@ pub(super) fn way_in(pen: &mut Pen, picture: &Picture, language: Language, one: 
         return pen.end();
     }
     let stops = [from + down * 18, from + down * 38];
-    // The name servers answer as long as nothing is taken away.
+    // Without an outage, the hop to the name servers always works.
     let [first_way, first_stop] = if one.outage.is_none() { ["way good", "sign good"] } else { ["way", "sign"] };
     pen.path(&format!("M{line} {from}V{}", stops[0]), first_way);
     arrow(pen, (line, stops[0]), tip, one.verdict);

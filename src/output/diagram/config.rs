@@ -1,4 +1,4 @@
-//! What a map shows of a `broker.conf` alone: its broker, and whom it names.
+//! Builds a diagram from a single `broker.conf`: the broker, and the name servers and controllers that it lists.
 
 use super::picture::{Groups, Mark, Picture, Pod, Port, Row};
 use super::said;
@@ -7,12 +7,12 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::rocketmq::ports;
 use crate::rocketmq::properties::{Entry, read};
 
-/// The keys that name others, each with its row.
+/// The config keys that list other servers, each with the role and title of its row.
 const OTHERS: [(&str, Role, crate::i18n::Said); 2] =
     [("namesrvAddr", Role::NameServer, said::NAME_SERVERS), ("controllerAddr", Role::Controller, said::CONTROLLERS)];
 
 impl Picture {
-    /// Takes the picture of the config file of a broker; nothing for any other text.
+    /// Builds the diagram of a broker config file; `None` if the text is not one.
     pub fn of_config(text: &str, found: &Diagnostics) -> Option<Self> {
         let entries = read(text);
         entries.iter().find(|entry| entry.key.starts_with("broker") && entry.key != "broker")?;
@@ -21,7 +21,7 @@ impl Picture {
             let start = one.location?.span.range().start;
             entries.iter().find(|entry| entry.lines.contains(&start))
         };
-        // A finding stands at those whom its line names, else at the broker.
+        // A finding on a line with one of these keys marks the listed servers. Any other finding marks the broker.
         let marks = |key: Option<&str>| {
             let named = |entry: &Entry| OTHERS.iter().map(|other| other.0).find(|key| *key == entry.key);
             let own = found.iter().filter(|one| entry_of(one).and_then(named) == key);

@@ -1,4 +1,4 @@
-//! What keeps clients from the cluster: errors, and nodes that are taken away or are not there yet.
+//! Shows the conditions that affect clients: lint errors, simulated failures, and example nodes.
 
 use super::picture::{Client, Office, Picture, Pod};
 use super::said;
@@ -8,25 +8,24 @@ use crate::cluster::reach::Verdict;
 use crate::diagnostic::{Code, Severity};
 use crate::i18n::Language;
 
-/// What keeps a client from the cluster.
+/// A condition that overrides the verdict of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outage {
-    /// Nothing is sent until what has died is back.
+    /// Producers cannot send until the failed node or Pod recovers.
     Stops,
-    /// It may reach nobody, though others do.
+    /// This client may be disconnected, although others keep working.
     CutOff,
-    /// It gets through as soon as the nodes are those of the user.
+    /// The nodes are examples. The client works once the user enters real nodes.
     Example,
-    /// This error keeps every client away.
+    /// The error with this code prevents all clients from connecting.
     Broken(Code),
-    /// Its way is there, but the cluster has errors.
+    /// The addresses are reachable, but the cluster has errors.
     Doubted,
-    /// It goes on after a pause: the longest and the median in seconds, if they were measured.
+    /// Producers resume after a pause. Holds the maximum and the median in seconds, if they were measured.
     Pause(Option<(u32, u32)>),
 }
 
 impl Outage {
-    /// Returns what is said at the client.
     pub(super) fn text(self, language: Language) -> String {
         match self {
             Self::Stops => said::STOPS.text(language).to_owned(),
@@ -42,17 +41,17 @@ impl Outage {
     }
 }
 
-/// The errors with which no client finds a broker: no name server answers, or it tells an address that leads nowhere.
+/// The codes of errors that break every client: no name server responds, or the advertised address is unreachable.
 const FOR_ALL: [u16; 2] = [203, 510];
 
 impl Picture {
-    /// Says of all clients that they wait for the nodes of the user, as these are examples.
+    /// Marks all clients as waiting for real nodes, because the nodes in the values are examples.
     #[must_use]
     pub fn of_examples(self) -> Self {
         self.with(Some(Outage::Example))
     }
 
-    /// Says of no client that it works while there are errors.
+    /// Overrides the client verdicts if any finding is an error.
     pub(super) fn despite(self, faults: &[Fault]) -> Self {
         let mut errors = faults.iter().map(|fault| &fault.finding).filter(|one| one.severity == Severity::Error);
         let broken = errors.clone().find(|one| FOR_ALL.contains(&one.code.number)).map(|one| Outage::Broken(one.code));
@@ -66,13 +65,13 @@ impl Picture {
         self
     }
 
-    /// Takes nodes and Pods away, and shows what comes of it, as far as that is known.
+    /// Marks nodes and Pods as failed, and shows the outcome if it is known.
     #[must_use]
     pub fn without(self, gone: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
         self.failed(gone, outcome, outcome.and_then(|outcome| outcome.usual_pause(model)))
     }
 
-    /// As [`Self::without`], for an assessment: it also knows whether the coordinator runs.
+    /// Like [`Self::without`], but takes an assessment, which also knows whether the coordinator runs.
     #[must_use]
     pub fn after(self, gone: &[String], assessment: Option<&Assessment>) -> Self {
         self.failed(gone, assessment.map(Assessment::outcome), assessment.and_then(Assessment::usual_pause))
@@ -83,7 +82,7 @@ impl Picture {
         let Some(outcome) = outcome else { return self };
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
             client.outage = match (client.outage, outage(client, outcome, usual_pause)) {
-                // A loss makes nothing better.
+                // A failure never improves an existing outage.
                 (Some(before @ Outage::Broken(_)), _) | (Some(before), None | Some(Outage::Pause(..))) => Some(before),
                 (_, after) => after,
             };
@@ -94,7 +93,7 @@ impl Picture {
         self
     }
 
-    /// Returns a group after the worst has happened to it: the broker that has died was its master.
+    /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
     fn handed_over(&self, members: &[Pod]) -> Vec<Pod> {
         let is_gone = |member: (usize, &Pod)| self.is_gone(member.1, Some(self.node_of(member)));
         let first = |gone: bool| members.iter().enumerate().position(|member| is_gone(member) == gone);
@@ -106,7 +105,7 @@ impl Picture {
         members.iter().enumerate().map(|(place, pod)| Pod { office: office(place), ..pod.clone() }).collect()
     }
 
-    /// Returns true for a Pod that is taken away, or whose node is.
+    /// Returns true if the Pod or its node has failed.
     pub(super) fn is_gone(&self, pod: &Pod, node: Option<usize>) -> bool {
         let node = node.map(|number| self.node_name(number));
         self.gone.contains(&self.pod_name(pod)) || node.is_some_and(|node| self.gone.contains(&node))

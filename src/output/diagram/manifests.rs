@@ -1,4 +1,4 @@
-//! What a map shows of manifests that anyone wrote: what they say, and nothing else.
+//! Builds a diagram from third-party manifests. It shows only what the manifests specify.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::cluster::reach::Access;
 use crate::diagnostic::{Diagnostic, Severity};
 
 impl Picture {
-    /// Takes the picture of what manifests describe; without `access` they do not tell who comes in.
+    /// Builds the diagram of discovered workloads. Without `access`, the diagram has no clients.
     pub fn of_manifests(model: &Model, access: Option<&Access>, faults: &[Fault]) -> Self {
         let scene = Scene::of(model, access, faults);
         let teams: Vec<&Team> = model.brokers.iter().flat_map(|one| &one.teams).collect();
@@ -69,9 +69,9 @@ impl Picture {
     }
 }
 
-/// What is looked up while the picture is taken.
+/// Creates the Pods of a diagram, with their ports and findings.
 struct Scene<'a> {
-    /// What all names begin with.
+    /// The common prefix of all workload names.
     name: String,
     access: Option<&'a Access>,
     faults: &'a [Fault],
@@ -80,13 +80,13 @@ struct Scene<'a> {
 
 impl<'a> Scene<'a> {
     fn of(model: &Model, access: Option<&'a Access>, faults: &'a [Fault]) -> Self {
-        // A container goes by what makes it: `Deployment mq/console`.
+        // A container's name is the label of its workload, such as `Deployment mq/console`.
         let name = |text: &str| text.rsplit([' ', '/']).next().unwrap_or_default().to_owned();
         let workloads: Vec<String> = model.containers.iter().map(|container| name(&container.name)).collect();
         Self { name: beginning(&workloads), access, faults, workloads }
     }
 
-    /// Returns the Pods of a team, each with its ports and in the column of its node.
+    /// Returns the Pods of a group, each with its ports and in the column of its node.
     fn pods(&self, team: &Team, nodes: &[String]) -> Vec<Pod> {
         let at = |number: usize| nodes.iter().position(|node| Some(node) == team.nodes.get(number));
         let pods = team.pods.iter().enumerate();
@@ -100,13 +100,13 @@ impl<'a> Scene<'a> {
         Pod { ports: ports.collect(), faults: self.faults(name), ..Pod::of(short(&self.name, name), count) }
     }
 
-    /// Returns all brokers of a workload as one box, because their groups are not known.
+    /// Returns all brokers of a workload as one box, for a workload whose groups are unknown.
     fn whole(&self, brokers: &Brokers) -> Pod {
         let name = brokers.label.rsplit([' ', '/']).next().unwrap_or_default();
         self.pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
     }
 
-    /// Returns one box for each workload without a server. A sidecar of a server has no box of its own.
+    /// Returns one box per workload that runs no name server, controller or broker. Sidecars get no box.
     fn loose(&self, model: &Model) -> Vec<Pod> {
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
         let mut drawn = BTreeSet::new();
@@ -119,26 +119,25 @@ impl<'a> Scene<'a> {
         own.map(|(_, name)| self.pod(name, count(name))).collect()
     }
 
-    /// Returns what was found about a Pod.
     fn faults(&self, pod: &str) -> Vec<Mark> {
         let own = self.faults.iter().filter(|fault| fault.workloads.iter().any(|name| makes(name, pod)));
         Mark::all(&own.map(|fault| (&fault.finding, fault.line)).collect::<Vec<_>>())
     }
 
-    /// Returns what hurts no Pod of its own: it stands at the brokers.
+    /// Returns the warnings and errors that concern no workload. They are shown in the broker row.
     fn rest(&self) -> Vec<Diagnostic> {
         let is_shown = |fault: &&Fault| fault.workloads.is_empty() && fault.finding.severity > Severity::Info;
         self.faults.iter().filter(is_shown).map(|fault| fault.finding.clone().path(Role::Broker.section())).collect()
     }
 }
 
-/// Returns true for the workload that makes a Pod: its name is that of the Pod, without the number.
+/// Returns true if the Pod name is the workload name, optionally followed by an ordinal.
 fn makes(workload: &str, pod: &str) -> bool {
     let number = pod.strip_prefix(workload).map(|rest| rest.strip_prefix('-').unwrap_or(rest));
     number.is_some_and(|number| number.chars().all(|one| one.is_ascii_digit()))
 }
 
-/// Returns the words with which all names begin, when there are several names.
+/// Returns the longest hyphen-separated prefix that all names share. It is empty for fewer than two names.
 fn beginning(names: &[String]) -> String {
     let [first, rest @ ..] = names else { return String::new() };
     let mut words: Vec<&str> = first.split('-').collect();
@@ -152,7 +151,7 @@ fn beginning(names: &[String]) -> String {
     String::new()
 }
 
-/// Returns the nodes, where every broker has one that the manifests name.
+/// Returns the node names, if the manifests assign every broker to a node.
 fn named_nodes(teams: &[&Team]) -> Vec<String> {
     let mut nodes = BTreeSet::new();
     for team in teams {
@@ -164,7 +163,7 @@ fn named_nodes(teams: &[&Team]) -> Vec<String> {
     nodes.into_iter().cloned().collect()
 }
 
-/// Returns true when nothing keeps brokers on different nodes. With a single broker, the name servers decide.
+/// Returns true if no anti-affinity spreads the brokers across nodes. With a single broker, the name servers decide.
 fn may_share(brokers: &[&Team], name_servers: &[Team]) -> bool {
     let is_several = |team: &&&Team| team.pods.len() > 1;
     if let Some(several) = brokers.iter().find(is_several) {
@@ -176,7 +175,7 @@ fn may_share(brokers: &[&Team], name_servers: &[Team]) -> bool {
     }
 }
 
-/// Returns what all of them say, if all say the same.
+/// Returns the common value, if all items are known and equal.
 fn same<T: PartialEq>(mut all: impl Iterator<Item = Option<T>>) -> Option<T> {
     let first = all.next()??;
     all.all(|other| other.as_ref() == Some(&first)).then_some(first)
@@ -187,7 +186,7 @@ fn memories(model: &Model) -> impl Iterator<Item = Option<u64>> {
     brokers.map(|broker| Some(broker.memory.resources.requests.get("memory")?.units()))
 }
 
-/// The group with the fewest to spare counts.
+/// Returns the replication of the broker group that tolerates the fewest failures.
 fn copies(model: &Model) -> Option<Copies> {
     let controllers = model.controllers.iter().map(|found| *found.replicas).min();
     let mut least: Option<Copies> = None;

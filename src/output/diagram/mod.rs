@@ -1,8 +1,8 @@
-//! The map of a cluster as SVG: who runs where, how messages are copied, and who comes in from where.
+//! Draws a cluster as an SVG diagram: Pod placement, replication, and client connectivity.
 //!
-//! [`Picture`] says what is drawn, `panel` how, `wide` and `narrow` where; `said` holds the words.
+//! [`Picture`] is the model. `panel` draws the elements, `wide` and `narrow` lay them out, and `labels` has the text.
 //!
-//! **Invariant:** no font is measured: every place is counted, so the same values give the same bytes everywhere.
+//! **Invariant:** text widths are estimated without font metrics, so the same values give the same bytes everywhere.
 
 mod client;
 mod config;
@@ -25,27 +25,27 @@ use crate::i18n::Language;
 use crate::macros::words;
 
 words! {
-    /// The room that a map has.
+    /// The width of a diagram.
     Width {
         /// 800 pixels.
         Wide = "wide",
-        /// 360 pixels, for a telephone.
+        /// 360 pixels, for phones.
         Narrow = "narrow",
     }
 }
 
-/// How a map is drawn.
+/// The options for drawing a diagram.
 #[derive(Clone, Copy, Debug)]
 pub struct Look {
-    /// The room that it has.
+    /// The width, which selects the layout.
     pub width: Width,
-    /// Its language.
+    /// The language of the labels.
     pub language: Language,
-    /// Whether it stands alone, with its own colours. A page has them in its style sheet, and forbids others.
+    /// True to embed the styles. The web UI has them in its style sheet, and forbids inline styles.
     pub is_alone: bool,
 }
 
-/// The colours of a map that stands alone; a page has its own of the same names.
+/// The colours of a standalone SVG. The web UI defines CSS variables with the same names.
 const COLOURS: &str = include_str!("colours.css");
 const SHAPES: &str = include_str!("shapes.css");
 
@@ -55,7 +55,7 @@ struct Drawing {
     height: i32,
 }
 
-/// Returns the map as one SVG document.
+/// Returns the diagram as an SVG document.
 pub fn svg(picture: &Picture, look: Look) -> String {
     let Drawing { pen: drawn, width, height } = match look.width {
         Width::Wide => wide::draw(picture, look.language),
@@ -81,7 +81,7 @@ pub fn svg(picture: &Picture, look: Look) -> String {
     pen.into_text()
 }
 
-/// Says every verdict, for whoever does not see the picture.
+/// Returns the alternative text for screen readers: the replication summary and every client verdict.
 fn description(picture: &Picture, language: Language) -> String {
     let clients = picture.clients.iter().map(|client| {
         let who = client::who(client, picture, language);

@@ -1,4 +1,4 @@
-//! The map on 360 pixels: a node is a row, and copies run downwards.
+//! The 360-pixel layout, with one row per node. Replication is drawn vertically.
 
 use super::panel::Panel;
 use super::pen::{Font, Pen, Point, fit, width};
@@ -8,16 +8,15 @@ use crate::cluster::reach::Verdict;
 use crate::i18n::Language;
 
 const WIDTH: i32 = 360;
-/// The top of the panel with the cluster, and what clients take above and below it.
+/// The top of the cluster panel, and the height of the client area above and below it.
 const TOP: i32 = 38;
 const CLIENTS: i32 = 118;
-/// Where a column of boxes begins, and its width: the left one, the right one, and one alone.
+/// The left edge and the width of the left column, the right column, and a full-width column.
 const LEFT: (i32, i32) = (26, 150);
 const RIGHT: (i32, i32) = (184, 150);
 const WHOLE: (i32, i32) = (26, 308);
-/// The height of a line of boxes.
 const LINE: i32 = 40;
-/// More nodes than this are not drawn one by one, nor are more Pods in a column of one node.
+/// The maximum number of nodes that are drawn, and of boxes in one column of a node.
 const NODES: usize = 9;
 const PODS: usize = 4;
 
@@ -63,7 +62,7 @@ fn head(panel: &mut Panel) {
     }
 }
 
-/// Draws a node, and returns the heights of its first and its last box of brokers.
+/// Draws a node, and returns the y coordinates of its first and last broker box.
 fn node(panel: &mut Panel, number: usize) -> Option<[i32; 2]> {
     let picture = panel.picture;
     panel.below.path(&format!("M18 {}h324", panel.y), "line");
@@ -83,7 +82,7 @@ fn node(panel: &mut Panel, number: usize) -> Option<[i32; 2]> {
     (!brokers.is_empty()).then_some(heights)
 }
 
-/// Draws the head of a node: its name, and its address or who picks it.
+/// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
 fn name(panel: &mut Panel, number: usize) {
     let (y, (address, font, classes)) = (panel.y, panel.beside_node(number, 150, panel.picker()));
     let name = fit(&panel.picture.node_label(number, panel.language), 278 - width(&address, font), Font::Plain(13));
@@ -93,7 +92,7 @@ fn name(panel: &mut Panel, number: usize) {
     panel.pen.end();
 }
 
-/// Draws Pods below each other; of many, the last box stands for the rest.
+/// Draws Pods in a column. If there are too many, the last box represents the rest.
 fn column(panel: &mut Panel, (x, room): (i32, i32), pods: &[&Pod], node: Option<usize>) {
     let (single, rest) = pods.split_at(pods.len().min(PODS - 1));
     for (here, y) in single.chunks(1).chain([rest]).zip((panel.y..).step_by(LINE as usize)) {
@@ -117,7 +116,6 @@ fn loose(panel: &mut Panel) {
     panel.y += lines(left) * LINE;
 }
 
-/// Returns how many lines a column of Pods takes.
 fn lines(pods: &[&Pod]) -> i32 {
     i32::try_from(pods.len().min(PODS)).unwrap_or(1)
 }
@@ -134,7 +132,7 @@ fn clients(pen: &mut Pen, picture: &Picture, language: Language, clients: &[Clie
     }
 }
 
-/// Draws the best way that one of these clients has.
+/// Draws one connection for these clients, with the best of their verdicts.
 fn way(pen: &mut Pen, clients: &[Client], from: Point, tip: i32) {
     let of = |wanted| clients.iter().find(|one| one.verdict == wanted);
     let best = of(Verdict::Works).or_else(|| of(Verdict::WorksWithNames));

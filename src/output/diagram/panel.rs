@@ -1,4 +1,4 @@
-//! What both widths draw alike: the panel with the cluster, Pods in their boxes, and the signs at their edges.
+//! The elements that both layouts share: the cluster panel, Pod boxes and badges.
 
 use super::pen::{Font, Pen, Point, fit, width};
 use super::picture::{Mark, Office, Picture, Pod};
@@ -8,16 +8,14 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::i18n::Language;
 use crate::values::Mode;
 
-/// The panel while it is drawn, from top to bottom.
+/// The cluster panel. It is drawn from top to bottom in three layers, and `y` is the current position.
 pub(super) struct Panel<'a> {
     pub(super) picture: &'a Picture,
     pub(super) language: Language,
-    /// [`Picture::columns`], counted once.
+    /// The cached result of [`Picture::columns`].
     pub(super) columns: usize,
-    /// What lies under everything else.
     pub(super) below: Pen,
     pub(super) pen: Pen,
-    /// What lies over everything else.
     above: Pen,
     pub(super) y: i32,
 }
@@ -28,7 +26,7 @@ impl<'a> Panel<'a> {
         Self { picture, language, columns: picture.columns(), below, pen, above, y }
     }
 
-    /// Puts the panel, which begins at this corner, on a drawing.
+    /// Writes the panel's background and layers to `svg`, with this top left corner.
     pub(super) fn put(self, pen: &mut Pen, (left, top): Point, width: i32) {
         pen.rect((left, top), (width, self.y - top), 6, "panel");
         for layer in [self.below, self.pen, self.above] {
@@ -36,7 +34,7 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// Begins the head of a node, with the area in which it can be clicked.
+    /// Opens the group of a node header, and draws its clickable area.
     pub(super) fn begin_node(&mut self, number: usize, left: i32, size: Point) {
         let name = self.picture.node_name(number);
         let gone = if self.picture.gone.contains(&name) { "gone" } else { "" };
@@ -44,7 +42,7 @@ impl<'a> Panel<'a> {
         self.pen.rect((left, self.y), size, 0, "hit");
     }
 
-    /// Returns what stands beside the name of a node, with its font and classes: its address, or who picks it.
+    /// Returns the text next to a node's name, with its font and CSS classes: "off", the address, or `unnamed_note`.
     pub(super) fn beside_node(&self, number: usize, room: i32, picker: &str) -> (String, Font, &'static str) {
         match self.picture.nodes.get(number) {
             _ if self.picture.gone.contains(&self.picture.node_name(number)) => {
@@ -55,21 +53,21 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// Returns the words for a node that has no name.
+    /// Returns the note that Kubernetes picks the node, for nodes without a name.
     pub(super) fn picker(&self) -> &'static str {
         if self.picture.is_one_node { said::PICKED_OR_MORE } else { said::PICKED }.text(self.language)
     }
 
-    /// Begins a Pod, on its node if it has one.
+    /// Opens the group of a Pod. `node` is the index of its node, if it has one.
     pub(super) fn begin_pod(&mut self, pod: &Pod, node: Option<usize>) {
         let gone = if self.picture.is_gone(pod, node) { "gone" } else { "" };
         let at = node.map(|node| node.to_string()).unwrap_or_default();
-        // What a config file names is no Pod that could be shown or switched off.
+        // The servers in a config file are not Pods, so the web UI cannot select them or simulate their failure.
         let name = if self.picture.is_placed { self.picture.pod_name(pod) } else { String::new() };
         self.pen.begin(&[("class", gone), ("data-pod", &name), ("data-at", &at)]);
     }
 
-    /// Draws Pods as a box of one line, named after the first; the ports give way to a long name.
+    /// Draws Pods as a single-line box that is named after the first Pod. The ports are omitted if the name is long.
     pub(super) fn line(&mut self, pods: &[&Pod], node: Option<usize>, (x, y): Point, room: i32, is_roomy: bool) {
         let [first, more @ ..] = pods else { return };
         let name = if more.is_empty() { first.label() } else { format!("{} +{}", first.name, more.len()) };
@@ -114,7 +112,7 @@ impl<'a> Panel<'a> {
         self.above.end();
     }
 
-    /// Names the first of these findings, which are about no single Pod, at the right end of a line.
+    /// Draws the code of the first finding and the number of further ones, right-aligned.
     pub(super) fn findings(&mut self, found: &[&Diagnostic], (right, y): Point) {
         let [first, more @ ..] = found else { return };
         let more = if more.is_empty() { String::new() } else { format!(" +{}", more.len()) };
@@ -126,7 +124,7 @@ impl<'a> Panel<'a> {
         self.pen.end();
     }
 
-    /// Says at the lower edge of a box that its broker has died as the master, or takes over.
+    /// Draws a badge on the lower edge of a box if its broker loses or gains the master role.
     pub(super) fn office(&mut self, pod: &Pod, (right, y): Point) {
         let (said, class) = match (pod.office, self.picture.groups.mode == Some(Mode::Dledger)) {
             (None, _) => return,

@@ -1,11 +1,11 @@
-//! Writes SVG, and counts how wide a text is.
+//! Writes SVG elements, and estimates text widths.
 
 use std::fmt::Write;
 
-/// A point: pixels from the left, and from the top.
+/// The x and y coordinates in pixels, from the top left corner.
 pub(super) type Point = (i32, i32);
 
-/// Collects elements.
+/// Accumulates SVG markup.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pen(String);
 
@@ -14,7 +14,7 @@ impl Pen {
         self.0
     }
 
-    /// Adds markup as it is.
+    /// Appends markup without escaping it.
     pub(super) fn raw(&mut self, markup: &str) {
         self.0.push_str(markup);
     }
@@ -24,12 +24,12 @@ impl Pen {
         let _ = write!(self.0, "<{name} id=\"{id}\">{}</{name}>", escaped(text));
     }
 
-    /// Says what the group around it is about, when somebody points at it.
+    /// Adds the tooltip of the enclosing group.
     pub(super) fn title(&mut self, text: &str) {
         let _ = write!(self.0, "<title>{}</title>", escaped(text));
     }
 
-    /// Writes a text that begins at a point, or ends or has its middle there, as its classes say.
+    /// Adds text at a point. The CSS classes decide whether the point is its start, middle or end.
     pub(super) fn text(&mut self, (x, y): Point, text: &str, classes: &str) {
         let class = if classes.is_empty() { String::new() } else { format!(" class=\"{classes}\"") };
         let _ = write!(self.0, "<text x=\"{x}\" y=\"{y}\"{class}>{}</text>", escaped(text));
@@ -50,7 +50,7 @@ impl Pen {
         let _ = write!(self.0, "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" class=\"{classes}\"/>");
     }
 
-    /// Begins a group that stands for something, as its attributes say; those without a value are left out.
+    /// Opens a `<g>` element. Attributes with an empty value are omitted.
     pub(super) fn begin(&mut self, attributes: &[(&str, &str)]) {
         self.0.push_str("<g");
         for (name, value) in attributes.iter().filter(|(_, value)| !value.is_empty()) {
@@ -68,17 +68,18 @@ fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// How the characters of a text look.
+/// A font family with its size in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Font {
-    /// As wide as they are, at this size.
+    /// A proportional font.
     Plain(i32),
-    /// All of them equally wide.
+    /// A monospace font.
     Mono(i32),
 }
 
-/// Returns how wide a text is, in pixels, rounded up: a character of a fixed font is taken as 0.61 of its size, any other as
-/// 0.58, and a Chinese one as 1.
+/// Estimates the width of a text in pixels, rounded up.
+///
+/// A character counts as 0.61 em in a monospace font and 0.58 em otherwise. A Chinese character counts as 1 em.
 pub(super) fn width(text: &str, font: Font) -> i32 {
     let (size, share) = match font {
         Font::Plain(size) => (size, 58),
@@ -88,7 +89,7 @@ pub(super) fn width(text: &str, font: Font) -> i32 {
     (hundredths * size + 99) / 100
 }
 
-/// Returns a text, cut where it does not fit.
+/// Truncates a text with an ellipsis if it is wider than `max_width`.
 pub(super) fn fit(text: &str, room: i32, font: Font) -> String {
     if width(text, font) <= room {
         return text.to_owned();

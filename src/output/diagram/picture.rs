@@ -1,4 +1,4 @@
-//! What a map shows, whoever described the cluster.
+//! The model of a diagram, and its construction from values.
 
 use crate::clients::connectivity::Connectivity;
 use crate::cluster::model::Acknowledged;
@@ -12,50 +12,49 @@ use super::loss::Outage;
 use super::said;
 use super::steps::client;
 
-/// What a map shows.
+/// The content of a cluster diagram, independent of its layout.
 #[derive(Clone, Debug, Default)]
 pub struct Picture {
-    /// The name of the cluster, with which the names of its Pods begin; manifests of others may have none.
+    /// The cluster name, which is the prefix of its Pod names. It may be empty for third-party manifests.
     pub name: String,
     pub(super) namespace: Option<String>,
     pub(super) version: Option<String>,
     pub(super) copies: Option<Copies>,
     /// The nodes, one column each.
     pub(super) nodes: Vec<Node>,
-    /// True when nothing keeps the brokers of a group on different nodes.
+    /// True if no anti-affinity spreads the brokers of a group across nodes.
     pub(super) is_one_node: bool,
-    /// False for a config file, which says nothing of nodes.
+    /// False for a config file, which has no information about nodes.
     pub(super) is_placed: bool,
-    /// What runs beside the brokers on these nodes, a row each.
+    /// The name servers and the controllers, one row each.
     pub(super) rows: Vec<Row>,
     pub(super) groups: Groups,
-    /// Pods without a place of their own.
+    /// Pods that can run on any node, such as proxies.
     pub(super) loose: Vec<Pod>,
-    /// Who comes in from where, the farthest first.
+    /// One entry per client position, in the order of [`POSITIONS`].
     pub(super) clients: Vec<Client>,
-    /// Warnings and errors about no single Pod. The path of each says in which row it stands.
+    /// Warnings and errors that concern no single Pod. The field path of each selects its row.
     pub(super) findings: Vec<Diagnostic>,
-    /// The nodes and Pods that are taken away.
+    /// The names of the nodes and Pods whose failure is simulated.
     pub(super) gone: Vec<String>,
 }
 
-/// How many copies of a message there are, and how many brokers may fail while messages are taken.
+/// The number of replicas of each message, and how many brokers can fail without stopping producers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Copies {
     pub(super) count: u32,
     pub(super) spare: u32,
-    /// True when another broker takes over.
     pub(super) has_heir: bool,
 }
 
-/// A node, as far as the values name it.
+/// A Kubernetes node that the input names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Node {
     pub(super) name: String,
     pub(super) address: String,
 }
 
-/// Pods of one kind, each on its node.
+/// The Pods of one role, drawn in the columns of their nodes.
 #[derive(Clone, Debug)]
 pub(super) struct Row {
     pub(super) role: Role,
@@ -63,27 +62,26 @@ pub(super) struct Row {
     pub(super) pods: Vec<Pod>,
 }
 
-/// A Pod, or several that are the same.
+/// A Pod, or several identical replicas drawn as one box.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Pod {
-    /// Its name without that of the cluster.
+    /// The Pod name without the cluster name prefix.
     pub(super) name: String,
     pub(super) count: u32,
     pub(super) ports: Vec<Port>,
-    /// Its column, where that is not its place in its row.
+    /// The column of the Pod's node. Defaults to the Pod's index in its row.
     pub(super) at: Option<usize>,
-    /// What was found about it, the worst first.
+    /// The findings about this Pod, most severe first.
     pub(super) faults: Vec<Mark>,
-    /// How its role changes when a node is taken away.
     pub(super) office: Option<Office>,
 }
 
-/// How the role of a broker changes when a node is taken away.
+/// How the role of a broker changes in a simulated failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Office {
-    /// It has died as the master.
+    /// The broker was the master, and has failed.
     Lost,
-    /// It takes over.
+    /// The broker becomes the master.
     Won,
 }
 
@@ -93,12 +91,12 @@ pub(super) struct Mark {
     pub(super) code: Code,
     pub(super) severity: Severity,
     pub(super) message: String,
-    /// Where it stands.
+    /// The source line of the finding.
     pub(super) line: usize,
 }
 
 impl Mark {
-    /// Returns the marks of errors, and then those of warnings.
+    /// Converts diagnostics with their line numbers: errors first, then warnings. Infos are dropped.
     pub(super) fn all(found: &[(&Diagnostic, usize)]) -> Vec<Self> {
         let of = |severity| found.iter().filter(move |(one, _)| one.severity == severity);
         let mark = |(one, line): &(&Diagnostic, usize)| Self {
@@ -116,63 +114,63 @@ impl Pod {
         Self { name, count, ports: Vec::new(), at: None, faults: Vec::new(), office: None }
     }
 
-    /// Returns its name, and how many there are of several.
+    /// Returns the name, followed by the replica count if there are several replicas.
     pub(super) fn label(&self) -> String {
         if self.count == 1 { self.name.clone() } else { format!("{} ×{}", self.name, self.count) }
     }
 }
 
-/// A port, and what it is outside.
+/// A container port, with its external port if it is exposed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Port {
     pub(super) inside: u32,
     pub(super) outside: Option<u32>,
 }
 
-/// The broker groups: all of them are alike.
+/// The broker groups. The diagram shows the same settings for all of them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
-    /// How the members stay equal, where that is known and the same for all.
+    /// The replication mode, if it is known and the same for all groups.
     pub(super) mode: Option<Mode>,
-    /// The members of each.
+    /// The brokers of each group.
     pub(super) brokers: Vec<Vec<Pod>>,
-    /// What one broker keeps its messages in, with the size in bytes.
+    /// The label of a broker's storage type, and its size in bytes.
     pub(super) store: Option<(Said, Option<u64>)>,
-    /// The memory that one broker asks for, in bytes.
+    /// The memory request of one broker, in bytes.
     pub(super) memory: Option<u64>,
 }
 
-/// Clients at one position.
+/// The connectivity of clients at one position.
 #[derive(Clone, Debug)]
 pub(super) struct Client {
     pub(super) position: Position,
     pub(super) verdict: Verdict,
     /// True if the verdict depends on something that was not checked, or holds only for some clients.
     pub(super) is_unsure: bool,
-    /// How many names somebody must make resolve.
+    /// The number of DNS names that need manual configuration.
     pub(super) names: usize,
-    /// What it asks or reaches first, and then.
+    /// The labels of the two hops: the route lookup, then the connection to a broker.
     pub(super) steps: [Said; 2],
-    /// What keeps it from the cluster, if anything does.
+    /// A condition that overrides the verdict.
     pub(super) outage: Option<Outage>,
 }
 
-/// So many brokers that stand alone are one row.
+/// Up to this many standalone brokers are drawn in one row.
 pub(super) const ROW: usize = 4;
 
-/// Everywhere, the farthest first.
+/// All client positions: the two that are drawn above the cluster, then the two below it.
 pub(super) const POSITIONS: [Position; 4] =
     [Position::Outside, Position::OtherCluster, Position::SameNamespace, Position::OtherNamespace];
 
 impl Groups {
-    /// Returns true when the members of a group have the same messages.
+    /// Returns true if the brokers of a group replicate their messages.
     pub(super) fn has_copies(&self) -> bool {
         self.mode.is_some_and(|mode| mode != Mode::Standalone)
     }
 }
 
 impl Picture {
-    /// Takes the picture of a cluster; what was found about it is marked where it belongs.
+    /// Builds the diagram of a cluster, and marks each finding in the row that it concerns.
     pub fn of(cluster: &Cluster, found: &Diagnostics) -> Self {
         let access = Access::from(cluster);
         let pods = |role| -> Vec<Pod> {
@@ -183,7 +181,7 @@ impl Picture {
             if cluster.has_embedded_controllers() { said::NAME_SERVERS_ELECT } else { said::NAME_SERVERS };
         let rows = [(Role::NameServer, name_servers), (Role::Controller, said::CONTROLLERS)];
         let rows = rows.map(|(role, title)| Row { role, title, pods: pods(role) });
-        // Only the rendered manifests show what these do to clients: see `Self::checked`.
+        // Only the rendered manifests show how patches and source ranges affect clients: see `Self::checked`.
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
         let unchecked = |position| {
             let reach = access.reach(position);
@@ -206,7 +204,7 @@ impl Picture {
         }
     }
 
-    /// Returns the picture with the verdicts of `rmq addresses --from`, which checks Services and NetworkPolicies.
+    /// Replaces the client verdicts with those of `rmq addresses --from`, which checks Services and NetworkPolicies.
     #[must_use]
     pub fn checked(mut self, connectivity: &Connectivity) -> Self {
         for own in &mut self.clients {
@@ -216,46 +214,47 @@ impl Picture {
         self
     }
 
-    /// Returns how many Pods of a row stand beside each other: one a node, or as many as there are.
+    /// Returns the number of columns: enough for all nodes and for the largest broker group.
+    /// If no nodes are named, the longest row counts too.
     pub(super) fn columns(&self) -> usize {
         let members = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
         let others = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
         members.max(self.nodes.len()).max(others.unwrap_or(1)).max(1)
     }
 
-    /// Returns how many nodes the map shows.
+    /// Returns the number of nodes that the diagram shows.
     pub(super) fn node_count(&self) -> usize {
         if self.is_one_node { 1 } else { self.columns() }
     }
 
-    /// Returns the node of a Pod by its place in its row.
+    /// Returns the index of a Pod's node, given the Pod and its index in its row.
     pub(super) fn node_of(&self, (place, pod): (usize, &Pod)) -> usize {
         pod.at.unwrap_or(place) % self.node_count()
     }
 
-    /// Returns the name by which a node is taken away: one that Kubernetes picks has a number.
+    /// Returns the name that identifies a node in a simulated failure. Unnamed nodes are `node 1`, `node 2` and so on.
     pub(super) fn node_name(&self, number: usize) -> String {
         self.nodes.get(number).map_or_else(|| format!("node {}", number + 1), |node| node.name.clone())
     }
 
-    /// Returns what people call a node of the map; nothing for one that is not there.
+    /// Returns the display name of a node; `None` if the diagram has no such node.
     pub fn label(&self, name: &str, language: Language) -> Option<String> {
         let number = (0..self.node_count()).find(|number| self.node_name(*number) == name);
         number.map(|number| self.node_label(number, language))
     }
 
-    /// Returns the name of a node for people.
+    /// Returns the display name of a node, which is translated for unnamed nodes.
     pub(super) fn node_label(&self, number: usize, language: Language) -> String {
         let unnamed = || said::NODE.with(language, &[&(number + 1).to_string()]);
         self.nodes.get(number).map_or_else(unnamed, |node| node.name.clone())
     }
 
-    /// Returns the whole name of a Pod.
+    /// Returns the name of a Pod with the cluster name prefix.
     pub(super) fn pod_name(&self, pod: &Pod) -> String {
         if self.name.is_empty() { pod.name.clone() } else { format!("{}-{}", self.name, pod.name) }
     }
 
-    /// Returns what is known of it, in one line.
+    /// Returns the RocketMQ version and the namespace, as far as they are known.
     pub(super) fn about(&self, language: Language) -> String {
         match (&self.version, &self.namespace) {
             (Some(version), Some(namespace)) => said::ABOUT.with(language, &[version, namespace]),
@@ -267,7 +266,7 @@ impl Picture {
 }
 
 impl Copies {
-    /// As many brokers must be left as a message needs, and a majority of the controllers.
+    /// Failover needs the brokers that must acknowledge a message (`min_acks`), and a quorum of the controllers.
     pub(super) fn of(mode: Mode, count: u32, needs: u32, controllers: Option<u32>) -> Self {
         let has_heir = matches!(mode, Mode::Dledger | Mode::Controller);
         let brokers = if has_heir { count.saturating_sub(needs) } else { 0 };
@@ -302,7 +301,7 @@ fn node(node: &crate::cluster::ClusterNode) -> Node {
     Node { name: node.name.value.clone(), address: node.address.value.clone() }
 }
 
-/// Returns the name of a Pod without that of its cluster.
+/// Strips the cluster name prefix from a Pod name.
 pub(super) fn short(cluster: &str, name: &str) -> String {
     name.strip_prefix(cluster).and_then(|rest| rest.strip_prefix('-')).unwrap_or(name).to_owned()
 }
@@ -313,7 +312,7 @@ fn pod(access: &Access, endpoint: &Endpoint) -> Pod {
     Pod { ports, ..Pod::of(short(&access.release.name, &endpoint.pod), 1) }
 }
 
-/// Returns what messages lie in, with a gap for its size.
+/// Returns the label of a storage type, with a placeholder for the size.
 pub(super) fn store(kind: PersistenceType) -> Said {
     match kind {
         PersistenceType::Claim => said::VOLUME,
@@ -326,7 +325,7 @@ fn groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
     let persistence = &cluster.brokers.persistence;
     let memory = cluster.brokers.process.memory.resources.requests.get("memory");
     let members = cluster.groups.first().map_or(1, |group| group.members.len()).max(1);
-    // Brokers that stand alone mostly have a node each: they are drawn as one row.
+    // Standalone brokers usually run on different nodes, so draw them as one row.
     let is_row = *cluster.mode == Mode::Standalone && cluster.nodes.is_empty() && brokers.len() <= ROW;
     let members = if is_row { brokers.len() } else { members };
     Groups {
@@ -355,7 +354,7 @@ fn loose(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     proxies.chain(consoles).chain(exporter).chain(toolbox).collect()
 }
 
-/// Returns an amount of bytes with the largest unit that leaves a number before the point.
+/// Formats a size with the largest binary unit that keeps the number at or above 1.
 pub(super) fn amount(bytes: u64) -> String {
     let units = [("Pi", 50), ("Ti", 40), ("Gi", 30), ("Mi", 20), ("Ki", 10)];
     let Some((unit, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else { return bytes.to_string() };

@@ -1,4 +1,4 @@
-//! Every word of the map, in English and in Chinese.
+//! All labels of the diagram, in English and in Chinese.
 
 use crate::i18n::Said;
 

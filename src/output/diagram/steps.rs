@@ -1,4 +1,4 @@
-//! The steps by which a client comes to a broker.
+//! Selects the labels for the hops from a client to a broker.
 
 use super::picture::Client;
 use super::said;
@@ -20,7 +20,7 @@ pub(super) fn client(access: &Access, reach: &Reach) -> Client {
     }
 }
 
-/// Returns the two steps of a client: it asks a name server, and then connects to what that says.
+/// Returns the labels of the two hops: the client queries a name server, then connects to the advertised broker.
 fn steps(access: &Access, reach: &Reach) -> [Said; 2] {
     let is_balanced = *access.external.exposure == Exposure::LoadBalancer;
     if reach.verdict == Verdict::Fails {
@@ -55,7 +55,7 @@ fn to_brokers(access: &Access, reach: &Reach, is_balanced: bool) -> Said {
     let broker = reach.connections.iter().find(|connection| connection.role == Role::Broker);
     let is_in_cluster = broker.is_some_and(|broker| broker.host.ends_with(&access.cluster_domain));
     match () {
-        // A name without a dot is found by the search list of Pods.
+        // A name without a dot is resolved through the DNS search list of the Pod.
         () if reach.names.iter().any(|name| !name.name.contains('.')) => said::BROKERS_BY_SERVICE,
         () if is_in_cluster => said::BROKERS_BY_POD,
         () if is_balanced => said::BROKERS_BALANCED,

@@ -1,4 +1,4 @@
-//! The map on 800 pixels: a node is a column.
+//! The 800-pixel layout, with one column per node.
 
 use super::panel::Panel;
 use super::pen::{Font, Pen, fit, width};
@@ -9,17 +9,17 @@ use crate::i18n::Language;
 use crate::values::Mode;
 
 const WIDTH: i32 = 800;
-/// The panel with the cluster: its left edge, its width, and its top without clients above it.
+/// The left edge, width and top of the cluster panel. `TOP` applies if no clients are drawn above it.
 const LEFT: i32 = 36;
 const ROOM: i32 = 728;
 const TOP: i32 = 56;
-/// The height of the clients, above the panel and below it.
+/// The height of the client area, both above and below the panel.
 const CLIENTS: i32 = 108;
 const RIGHT: i32 = LEFT + ROOM - 14;
 
-/// More nodes than this have one column for the rest.
+/// With more nodes than this, the last column represents all remaining nodes.
 const COLUMNS: usize = 4;
-/// More groups than this are drawn as one, with a square for each.
+/// More broker groups than this are collapsed into one row, with a small square per group.
 const GROUPS: usize = 3;
 
 pub(super) fn draw(picture: &Picture, language: Language) -> Drawing {
@@ -48,13 +48,13 @@ pub(super) fn draw(picture: &Picture, language: Language) -> Drawing {
     Drawing { pen, width: WIDTH, height }
 }
 
-/// Returns where each column begins and ends.
+/// Returns the left and right edge of each column.
 fn columns(panel: &Panel) -> Vec<(i32, i32)> {
     let count = i32::try_from(panel.columns.min(COLUMNS)).unwrap_or(1);
     (0..count).map(|column| (LEFT + column * ROOM / count, LEFT + (column + 1) * ROOM / count)).collect()
 }
 
-/// Returns where the box of a Pod begins in each column, and its width.
+/// Returns the left edge and the width of a Pod's box in each column.
 fn boxes(panel: &Panel) -> Vec<(i32, i32)> {
     columns(panel).into_iter().map(|(begin, end)| (begin + 14, (end - begin - 28).min(300))).collect()
 }
@@ -63,7 +63,7 @@ fn is_roomy(panel: &Panel) -> bool {
     panel.columns < COLUMNS
 }
 
-/// Returns the Pods of a row or a group that stand in a column.
+/// Returns the Pods of a row or broker group that belong in a column.
 fn in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a Pod> {
     let is_here =
         |(number, pod): &(usize, &Pod)| (pod.at.unwrap_or(*number) % panel.columns).min(COLUMNS - 1) == column;
@@ -113,7 +113,7 @@ fn nodes(panel: &mut Panel) {
     dividers(panel, rule);
 }
 
-/// Draws the head of a node: its name, and its address or who picks it.
+/// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
 fn node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
     let (picture, y, room) = (panel.picture, panel.y + 22, end - begin - 28);
     let picker = if is_roomy(panel) && number == 0 { panel.picker() } else { "" };
@@ -128,7 +128,7 @@ fn node(panel: &mut Panel, number: usize, (begin, end): (i32, i32)) {
     panel.pen.end();
 }
 
-/// Draws the lines between columns, down to here.
+/// Draws the lines between the columns, from `from` down to the current y position.
 fn dividers(panel: &mut Panel, from: i32) {
     for (x, _) in columns(panel).into_iter().skip(1).filter(|_| !panel.picture.is_one_node) {
         panel.below.path(&format!("M{x} {from}V{}", panel.y), "line");
@@ -136,7 +136,7 @@ fn dividers(panel: &mut Panel, from: i32) {
 }
 
 fn row(panel: &mut Panel, row: &Row) {
-    // Where columns are narrow, the title is wider than the first one.
+    // With narrow columns the title is wider than the first column, so the dividers start below it.
     let from = if is_roomy(panel) { panel.y } else { panel.y + 20 };
     panel.pen.text((LEFT + 14, panel.y + 14), row.title.text(panel.language), "small quiet");
     mark(panel, panel.y + 14, &[row.role.section()]);
@@ -183,7 +183,7 @@ fn about_brokers(panel: &Panel, is_folded: bool) -> String {
     said.text(panel.language).to_owned()
 }
 
-/// Draws the members of one group, or of all of them as one stack on each node.
+/// Draws the brokers of one group. If the groups are collapsed, draws all of them as one stack per node.
 fn group(panel: &mut Panel, number: usize, is_folded: bool) {
     let groups = &panel.picture.groups;
     let boxes = boxes(panel);
@@ -228,7 +228,7 @@ fn stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &Pod),
     }
 }
 
-/// Returns what these brokers keep their messages in, and their memory.
+/// Returns the label with the total storage and memory of `count` brokers.
 fn keeps(panel: &Panel, count: usize) -> String {
     let groups = &panel.picture.groups;
     let times = |bytes: u64| amount(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
@@ -239,7 +239,7 @@ fn keeps(panel: &Panel, count: usize) -> String {
     (store.unwrap_or_default() + &memory.unwrap_or_default()).trim().to_owned()
 }
 
-/// Draws a square for each group, ten to a block; of more than a hundred a square stands for several.
+/// Draws one square per group, in blocks of ten. Above 100 groups, each square represents several.
 fn squares(panel: &mut Panel, groups: usize) {
     let each = groups.div_ceil(100);
     let count = i32::try_from(groups.div_ceil(each)).unwrap_or(100);
@@ -282,7 +282,7 @@ fn loose(panel: &mut Panel) {
     panel.y += if picture.loose.is_empty() { 4 } else { 42 };
 }
 
-/// Marks what was found about a row, at its right end.
+/// Draws the findings about these values sections at the right end of a row.
 fn mark(panel: &mut Panel, y: i32, sections: &[&str]) {
     let is_in_row = |path: &str| path.split(['.', '[']).next().is_some_and(|section| sections.contains(&section));
     let here = panel.picture.findings.iter().filter(|found| found.path.as_deref().is_some_and(is_in_row));

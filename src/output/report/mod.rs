@@ -1,6 +1,6 @@
-//! The report of post-rendering: what was expanded, changed and left alone, with the findings.
+//! The post-render report: the objects that were expanded, changed or skipped, and the diagnostics.
 //!
-//! Helm 4 drops whatever a post-renderer says on stderr, so the findings are here as well.
+//! Helm 4 discards a post-renderer's stderr, so the report repeats the diagnostics.
 
 mod outline;
 mod parts;
@@ -36,12 +36,12 @@ pub struct Tongue {
     pub sentence: fn(&Sentence) -> Option<String>,
 }
 
-/// Returns the report as text; without a result there are only findings.
+/// Returns the report as text. The report of a failed run has only the diagnostics.
 pub fn text(sources: &Sources, done: &Report<PostRendered>, translate: Translate) -> String {
     text_in(sources, done, Tongue { text: translate, sentence: |_| None })
 }
 
-/// Returns the report as [`text`] does, in the language of the reader.
+/// Like [`text`], but can also translate messages by their templates.
 pub fn text_in(sources: &Sources, done: &Report<PostRendered>, tongue: Tongue) -> String {
     let mut out = Text { text: String::new(), tongue };
     done.value.iter().for_each(|done| out.push_spared(done));
@@ -61,7 +61,7 @@ pub fn text_in(sources: &Sources, done: &Report<PostRendered>, tongue: Tongue) -
     out.text
 }
 
-/// The report as far as it is written.
+/// Builds the text of a report in the reader's language.
 struct Text {
     text: String,
     tongue: Tongue,
@@ -88,7 +88,7 @@ impl Text {
         text
     }
 
-    /// Returns the old or new value of a change. Only placeholders are translated, never what the user wrote.
+    /// Formats the old or new value of a change. Only stand-ins such as "nothing" are translated, never user input.
     fn value(&self, value: Option<&str>) -> String {
         let text = shown(value);
         if value.is_none() || text.starts_with("a text of ") { self.said(&text) } else { text }
@@ -104,7 +104,7 @@ impl Text {
         findings.iter().for_each(|found| self.push_finding(&positions, found));
     }
 
-    /// Writes a finding with its way out: of a post-renderer, Helm 4 shows nothing else.
+    /// Appends a diagnostic with its notes and help, which Helm 4 users cannot see anywhere else.
     fn push_finding(&mut self, positions: &Positions<'_>, found: &Diagnostic) {
         let told = |text: &String| {
             let sentence = found.said.iter().find(|sentence| sentence.as_str() == text);
@@ -118,7 +118,7 @@ impl Text {
         self.text += &lines;
     }
 
-    /// Writes the workloads that were not restarted because they would lose messages. That is urgent, so it comes first.
+    /// Lists the workloads that were skipped because a restart would lose messages. That is urgent, so it comes first.
     fn push_spared(&mut self, done: &PostRendered) {
         for object in &done.objects {
             if let Some(left) = object.left.iter().find(|left| left.why.starts_with(LOSS)) {
@@ -160,7 +160,7 @@ impl Text {
     }
 }
 
-/// Returns what was left alone for a person: each reason once, with the passes that have it.
+/// Returns each distinct reason for skipping an object, with the names of the passes that gave it.
 pub(super) fn left_alone(object: &Changed) -> Vec<(&Sentence, String)> {
     let mut reasons: Vec<(&Sentence, String)> = Vec::new();
     for left in &object.left {
@@ -183,7 +183,7 @@ fn label_of(identity: &Identity, template: Option<&str>) -> String {
     template.map_or_else(|| identity.clone(), |template| format!("{identity} ({})", one_line(template)))
 }
 
-/// Returns what a change costs, in words.
+/// Describes the effect of a change on running Pods.
 pub(super) fn cost(effect: Effect) -> &'static str {
     match effect {
         Effect::None => "nothing restarts",
@@ -193,12 +193,11 @@ pub(super) fn cost(effect: Effect) -> &'static str {
     }
 }
 
-/// Returns why comments are lost, as the end of a sentence.
+/// Returns a sentence suffix that explains why a document lost its comments.
 pub(super) fn anew(reason: CannotEdit) -> String {
     format!("; the document is written anew, without the comments inside it: {reason}")
 }
 
-/// Returns a value for a person.
 pub(super) fn shown(value: Option<&str>) -> String {
     value.map_or_else(|| "nothing".to_owned(), one_line)
 }
@@ -243,7 +242,7 @@ struct Entries<'a> {
     edits: Vec<ByteEdit>,
 }
 
-/// An object, with the template that it came from.
+/// An object, with the Helm template that produced it.
 #[derive(Serialize)]
 struct ObjectEntry<'a> {
     #[serde(flatten)]
@@ -282,7 +281,7 @@ struct LeftEntry<'a> {
     left: &'a Left,
 }
 
-/// A replaced range of the stream, in bytes.
+/// A byte range of the input that was replaced.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct ByteEdit {

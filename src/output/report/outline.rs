@@ -1,4 +1,4 @@
-//! The report grouped by object and translated, for a front end that lays it out itself.
+//! The post-render report as translated data, grouped by object, for front ends with their own layout.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::output::one_line;
 use crate::pipeline::{Changed, PostRendered};
 use crate::post_render::Effect;
 
-/// Everything that the report says about one object.
+/// All report entries for one object.
 #[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Section {
@@ -102,7 +102,7 @@ struct Sections {
 }
 
 impl Sections {
-    /// Applies a change to the section of an object, and creates the section if there is none yet.
+    /// Applies a change to the section of an object, and creates the section if necessary.
     fn update(&mut self, identity: &Identity, template: Option<&str>, change: impl FnOnce(&mut Section)) {
         let object = one_line(&identity.to_string());
         let index = *self.indexes.entry(object.clone()).or_insert(self.list.len());

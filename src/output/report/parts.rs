@@ -1,4 +1,4 @@
-//! What there is of RocketMQ in a stream, and why.
+//! The part of the report that lists the discovered RocketMQ components, with the evidence for each.
 
 use serde::Serialize;
 
@@ -7,7 +7,7 @@ use crate::analysis::discovery::{Evidence, Found, Image, Part, Sign, Unsure, Wor
 use crate::diagnostic::source::{Lines, Position, SourceId, Sources};
 use crate::output::one_line;
 
-/// Writes a line for each part.
+/// Appends one line per discovered component, and one per unclassified container.
 pub(super) fn push(out: &mut Text, sources: &Sources, found: &Found) {
     let positions = Positions::of(sources, found);
     for (part, workload) in parts(found) {
@@ -29,7 +29,7 @@ pub(super) fn parts(found: &Found) -> impl Iterator<Item = (&Part, &Workload)> {
     found.parts.iter().filter_map(|part| Some((part, found.workload(part)?)))
 }
 
-/// The positions of signs: all of them stand in the one stream.
+/// The line index for the locations of evidence, which are all in the same source.
 pub(super) struct Positions<'a>(Option<(SourceId, Lines<'a>)>);
 
 impl<'a> Positions<'a> {
@@ -54,7 +54,7 @@ pub(super) fn reasons(out: &Text, positions: &Positions<'_>, evidence: &[Evidenc
     evidence.iter().map(reason).collect::<Vec<_>>().join(&out.filled(", {}", &[]))
 }
 
-/// A part, or a container of which nothing tells the part.
+/// A discovered component, or a RocketMQ container whose role is unknown.
 #[derive(Serialize)]
 pub(super) struct PartEntry<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -77,7 +77,7 @@ struct Reason<'a> {
     column: Option<usize>,
 }
 
-/// Returns the parts, and the containers whose part is unsure.
+/// Returns the JSON entries of the discovered components, and those of the unclassified containers.
 pub(super) fn entries<'a>(sources: &Sources, found: &'a Found) -> (Vec<PartEntry<'a>>, Vec<PartEntry<'a>>) {
     let positions = Positions::of(sources, found);
     let sure = |(part, workload): (&'a Part, &'a Workload)| PartEntry {

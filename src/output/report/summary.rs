@@ -1,4 +1,4 @@
-//! The one line that sums up hardening.
+//! The summary line of `--harden`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The wording of the assumptions behind an outcome.
+//! The text of the assumptions that an outcome depends on.
 
 use super::list;
 use crate::analysis::survival::{Assumption, Premise};

@@ -1,4 +1,4 @@
-//! `rmq coredns custom`.
+//! `rmq coredns custom`: prints the CoreDNS extension manifest of a Kubernetes distribution.
 
 use crate::clients::coredns::Strategy;
 use crate::clients::coredns::distribution::Distribution;
@@ -35,7 +35,7 @@ fn grammar(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    // The grammar takes no other words.
+    // clap has already validated the value.
     let Some(distribution) = text(matches, "distribution").and_then(Distribution::parse) else { return Ok(()) };
     let cluster = inputs::access(matches, session)?;
     let strategy = text(matches, "strategy").and_then(Strategy::parse);

@@ -1,4 +1,4 @@
-//! `rmq coredns hosts`, `zone` and `rewrite`: the lines of each strategy.
+//! `rmq coredns hosts`, `zone` and `rewrite`: print the Corefile snippet for one strategy.
 
 use clap::{ArgMatches, Command, value_parser};
 

@@ -1,4 +1,4 @@
-//! `rmq coredns merge`: a live Corefile in, the same with the names of a cluster out.
+//! `rmq coredns merge`: adds the broker names to an existing Corefile, or removes them.
 
 use std::path::PathBuf;
 
@@ -57,7 +57,7 @@ fn check(matches: &ArgMatches) -> Option<Sentence> {
     both.then(|| "stdin can be read only once: give the values or the Corefile by a file".into())
 }
 
-/// Returns NAME and FILE: a word alone is the file.
+/// Returns the positional arguments NAME and FILE. A single argument is the file.
 fn words(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
     let name = text(matches, "name").map(str::to_owned);
     match (name, matches.get_one::<PathBuf>("corefile")) {
@@ -68,7 +68,7 @@ fn words(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    // `check` refuses a call without a file.
+    // `validate` has already rejected a command line without a file.
     let Some((name, path)) = words(matches) else { return Ok(()) };
     inputs::load(matches, session)?;
     let release = RequestedRelease { name, ..inputs::release(matches, session) };

@@ -1,4 +1,4 @@
-//! `rmq coredns`: the names of a cluster for the cluster DNS.
+//! `rmq coredns`: generates the CoreDNS configuration that resolves the advertised broker names.
 
 mod custom;
 mod lines;

@@ -1,4 +1,4 @@
-//! What an answer may be: the forms of the values that it becomes, for a flag and for a line that a person typed.
+//! Validates the answers for `rmq init`, whether they come from flags or from prompts.
 
 use crate::diagnostic::redact::MASK;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
@@ -6,15 +6,14 @@ use crate::values::schema::format::{ABSOLUTE_PATH, ADDRESS, Format, NAME, REGIST
 use crate::values::{Mode, Storage, default_at};
 use crate::yaml::Value;
 
-/// Where local volumes lie when the answer is empty.
 const USUAL_PATH: &str = "/var/lib/rocketmq";
 
-/// The name of the cluster or of its namespace.
+/// Parses a release name or a namespace.
 pub(super) fn name(answer: &str) -> Result<String, Diagnostics> {
     in_form(answer, &NAME)
 }
 
-/// Whether a message may be lost with a machine.
+/// Parses the answer to "May a message be lost when one machine dies?".
 pub(super) fn mode(answer: &str) -> Result<Mode, Diagnostics> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
@@ -23,7 +22,7 @@ pub(super) fn mode(answer: &str) -> Result<Mode, Diagnostics> {
     }
 }
 
-/// All nodes, each with a name of its own: none, or one for each broker.
+/// Parses all `--node` flags. The names must be unique, and there must be no nodes or at least one per broker.
 pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
     let mut nodes = Vec::new();
     for answer in answers {
@@ -34,7 +33,7 @@ pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, Strin
     Ok(nodes)
 }
 
-/// Returns how many brokers a group of this mode has.
+/// Returns the default number of brokers per group in this mode.
 pub(super) fn brokers(mode: Mode) -> usize {
     match default_at(mode, "broker.replicas") {
         Some(Value::Int(replicas)) => usize::try_from(replicas).unwrap_or(1),
@@ -42,7 +41,7 @@ pub(super) fn brokers(mode: Mode) -> usize {
     }
 }
 
-/// Refuses fewer nodes than brokers.
+/// Rejects a non-empty list that has fewer nodes than brokers.
 pub(super) fn enough(nodes: &[(String, String)], mode: Mode) -> Result<(), Diagnostics> {
     let (found, expected) = (nodes.len(), brokers(mode));
     if found == 0 || found >= expected {
@@ -51,13 +50,13 @@ pub(super) fn enough(nodes: &[(String, String)], mode: Mode) -> Result<(), Diagn
     refuse(&say!("expected {} nodes, one for each broker, found {}", expected, found), "name the others too")
 }
 
-/// Refuses local storage without nodes.
+/// Returns the error for local storage without nodes.
 pub(super) fn no_nodes(mode: Mode) -> Diagnostics {
     let message = say!("local storage needs {} nodes, one for each broker", brokers(mode));
     Diagnostic::error(code::INVALID_VALUE, message).help("name each with `--node NAME=ADDRESS`").into()
 }
 
-/// One node beside those that are known: `NAME=ADDRESS`.
+/// Parses `NAME=ADDRESS`, and rejects a name that is already in `known`.
 pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, String), Diagnostics> {
     let Some((node, address)) = answer.split_once('=') else {
         return refuse(&say!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
@@ -69,25 +68,25 @@ pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, 
     Ok((node, address))
 }
 
-/// A registry; nothing for the public ones.
+/// Parses a registry. An empty answer selects the public registries.
 pub(in crate::cli::commands) fn registry(answer: &str) -> Result<String, Diagnostics> {
     if answer.is_empty() { Ok(String::new()) } else { in_form(answer.trim_end_matches('/'), &REGISTRY) }
 }
 
-/// The storage class of claims; nothing for the default class of the Kubernetes cluster.
+/// Parses a StorageClass name. An empty answer selects the default StorageClass.
 pub(super) fn storage_class(answer: &str) -> Result<Storage, Diagnostics> {
     let class = if answer.is_empty() { String::new() } else { in_form(answer, &NAME)? };
     Ok(Storage::Claim(class))
 }
 
-/// The folder of local volumes; nothing for the usual one.
+/// Parses the directory of local volumes. An empty answer selects the default path.
 pub(super) fn path(answer: &str) -> Result<Storage, Diagnostics> {
     let path =
         if answer.is_empty() { USUAL_PATH.to_owned() } else { in_form(answer.trim_end_matches('/'), &ABSOLUTE_PATH)? };
     Ok(Storage::Local(path))
 }
 
-/// The kind of storage.
+/// Parses the storage type, and returns true for `local`.
 pub(super) fn is_local(answer: &str) -> Result<bool, Diagnostics> {
     match answer {
         "claim" => Ok(false),
@@ -105,7 +104,7 @@ fn in_form(answer: &str, form: &Format) -> Result<String, Diagnostics> {
 }
 
 fn expected(answer: &str, form: &Format) -> Sentence {
-    // What stands before an `@` may be a password.
+    // The text before an `@` may be a password.
     let shown = answer.rsplit_once('@').map_or(answer.to_owned(), |(_, host)| format!("{MASK}@{host}"));
     say!("expected {}, found `{}`", form.expected, shown)
 }

@@ -1,4 +1,4 @@
-//! `rmq init`: values to start from.
+//! `rmq init`: creates a values file from flags or interactive prompts.
 
 pub(super) mod answer;
 mod question;
@@ -84,12 +84,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     Ok(())
 }
 
-/// Returns the file that is written; nothing for stdout.
+/// Returns the output file; `None` for stdout.
 fn written(matches: &ArgMatches) -> Option<&PathBuf> {
     matches.get_one("file").filter(|path: &&PathBuf| !inputs::is_stdin(path))
 }
 
-/// Refuses answers that contradict each other, so that the file can always be rendered.
+/// Renders the generated values, so that contradictory answers fail before the file is written.
 fn prove(text: &str, starter: &Starter, session: &mut Session) -> Result<(), Diagnostics> {
     let source = session.sources.add(starter.file.as_str(), text);
     let release = RequestedRelease {
@@ -124,7 +124,7 @@ fn starter(
         (None, Some(person)) => question::registry(person)?,
         (given, _) => answer::registry(given.unwrap_or_default())?,
     };
-    // Clients outside connect to the address of a node, so a broker should stay on that node.
+    // External clients connect to a node's address, so default to local storage, which pins each broker to its node.
     let storage = match (given_storage(matches)?, person) {
         (Some(Storage::Local(_)), _) if nodes.is_empty() => return Err(answer::no_nodes(mode)),
         (Some(given), _) => given,

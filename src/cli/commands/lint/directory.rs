@@ -1,4 +1,4 @@
-//! Reads the files below a directory. Each is checked, reported as unreadable, or skipped with a reason.
+//! Reads the files under a directory. Each is checked, reported as unreadable, or skipped with a reason.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,10 +13,10 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, say};
 use crate::k8s::documents::{self, Pasted};
 use crate::pipeline::Linted;
 
-/// Parts of a path that suggest RocketMQ when the content cannot be read.
+/// Path fragments that suggest RocketMQ, for files whose content cannot be read.
 const TELLING_NAMES: [&str; 7] = ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
 
-/// Checks the files below a directory.
+/// Lints the files under a directory.
 pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) -> Result<Vec<Linted>, Diagnostics> {
     let tree = io::search(root)?;
     let charts = tree.files.iter().chain(&tree.linked_files).filter(|path| is_third_party_chart(path));
@@ -59,7 +59,7 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
     Ok(linted)
 }
 
-/// Returns true for the `Chart.yaml` of a chart whose values are not those of `rmq`.
+/// Returns true for the `Chart.yaml` of a chart that does not use `rmq` values.
 fn is_third_party_chart(path: &Path) -> bool {
     let is_ours = || {
         let templates = io::search(&path.with_file_name("templates")).unwrap_or_default().files;
@@ -79,7 +79,7 @@ struct Reader<'a> {
     skipped: &'a mut Skipped,
     files: Vec<SourceId>,
     findings: Diagnostics,
-    /// While links are read, the digests of the files to check: a link to one of them is no second object.
+    /// The digests of the files to check. Set while links are read, so that a link to such a file is not checked again.
     digests: Option<BTreeSet<String>>,
 }
 
@@ -93,7 +93,7 @@ impl Reader<'_> {
             Ok((_, bytes)) => bytes,
             Err(error) => return self.unreadable(path, &error),
         };
-        // The ASCII characters tell whether a file in another encoding is relevant.
+        // For a file that is not UTF-8, its ASCII characters decide whether it is relevant.
         let ascii = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
         let ascii = ascii.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
         let pasted = match lint::text_of(&name, bytes) {
@@ -115,14 +115,14 @@ impl Reader<'_> {
             Relevance::RocketMq | Relevance::Context => {
                 let is_template = lint::Left::of(&pasted.text, None).is_some();
                 let (file, notices) = pasted.add(sources, name);
-                // The branches of a template repeat keys.
+                // Conditional branches in a Helm template repeat keys, so drop the notices for templates.
                 self.findings.extend(if is_template { Diagnostics::new() } else { notices });
                 self.files.push(file);
             }
         }
     }
 
-    /// Matches `values*.yaml` beside a third-party `Chart.yaml`, and the files in its `ci` directory.
+    /// Matches `values*.yaml` next to a third-party `Chart.yaml`, and the files in that chart's `ci` directory.
     fn is_chart_values(&self, path: &Path) -> bool {
         let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.charts.contains(directory));
         let is_values = path.file_name().is_some_and(|name| name.to_string_lossy().contains("values"));

@@ -1,4 +1,4 @@
-//! `rmq lint`: what is wrong with values and with manifests of anyone.
+//! `rmq lint`: checks values files and third-party manifests.
 
 mod directory;
 mod summary;
@@ -44,7 +44,7 @@ fn grammar(command: Command) -> Command {
         .help("Files and folders to check, or - for stdin: values, manifests of any chart, config files of RocketMQ");
     let deny = "Exit with 1 if anything of this severity or above is found";
     let deny = flags::choice("deny", "SEVERITY", Severity::WORDS, deny).default_value(Severity::Error.word());
-    // Every other command takes its files so.
+    // Accept `-f`, because the other commands take their files that way.
     let values = paths::read(flags::repeated("values", "FILE", "Checks this file too")).short('f').hide(true);
     let ignore =
         flags::repeated("ignore", "CODE", "Leave out the findings of these codes or rule names, e.g. RMQ201,bare-pod");
@@ -92,8 +92,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     Ok(())
 }
 
-/// Checks files together. If two define the same workload, as overlays do, each directory is checked alone, and if two
-/// in one directory do, each of its files.
+/// Lints files together. If two files define the same workload, as overlays do, each directory is linted separately.
+/// If the two files are in the same directory, each file there is linted separately.
 fn together(sources: &Sources, files: &[SourceId]) -> Vec<Linted> {
     let mut directories: BTreeMap<Option<&Path>, Vec<SourceId>> = BTreeMap::new();
     for file in files {
@@ -108,7 +108,7 @@ fn together(sources: &Sources, files: &[SourceId]) -> Vec<Linted> {
     whole.map_or_else(|| directories.values().flat_map(of_directory).collect(), |whole| vec![whole])
 }
 
-/// Returns the sorted findings that are not suppressed, and the number of those that are.
+/// Returns the sorted findings that are not suppressed, and the number of suppressed findings.
 fn findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named: &[SourceId]) -> (Diagnostics, usize) {
     let named: BTreeSet<&SourceId> = named.iter().collect();
     let mut found = all.findings.clone();
@@ -134,11 +134,11 @@ fn findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named: &[Sour
     let ignored = count(&found) - count(&kept);
     let templates: Vec<SourceId> = all.left.iter().filter(|(_, left)| *left == Left::Template).map(|it| it.0).collect();
     let mut kept = pipeline::in_charts(sources, &kept, &templates);
-    // A file that was named but cannot be checked is an error.
+    // A file that was given explicitly but cannot be checked is an error.
     for (file, left) in all.left.iter().filter(|(file, _)| named.contains(file)) {
         kept.push(left.refuse(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
-    // Syntax errors only follow from the wrong kind of output.
+    // In a file of pasted terminal output, syntax errors are only symptoms, so drop them.
     let is_cause = |found: &&Diagnostic| found.code == code::PASTED_TEXT && found.severity == Severity::Error;
     let source = |found: &Diagnostic| found.location.map(|at| at.source);
     let explained: BTreeSet<_> = kept.iter().filter(is_cause).map(source).collect();
@@ -148,7 +148,6 @@ fn findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named: &[Sour
     (kept, ignored)
 }
 
-/// Returns the lines that end the report.
 fn summary(all: &Linted, skipped: &Skipped, counts: &Counts<'_>) -> Vec<String> {
     let mut seen = BTreeSet::new();
     let unseen = all.unseen_said.iter().filter(|what| seen.insert(what.as_str()));

@@ -7,7 +7,7 @@ use crate::diagnostic::{Diagnostics, Severity};
 use crate::i18n::{Language, Said};
 use crate::output::grouped;
 
-/// The most paths that are named for one reason.
+/// The maximum number of paths that are listed for one reason.
 const MAX_NAMED: usize = 5;
 
 /// Why a path is not checked. Reasons that can hide a problem come first.
@@ -82,7 +82,7 @@ impl Skipped {
         self.0.entry(reason).or_default().push(path);
     }
 
-    /// Returns one line for each reason.
+    /// Returns one line per reason.
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&Reason, &Vec<String>)| {
             let named: Vec<&str> = paths.iter().take(MAX_NAMED).map(String::as_str).collect();
@@ -101,7 +101,7 @@ impl Skipped {
     }
 }
 
-/// What the last line counts.
+/// The numbers in the last line of the report.
 pub(super) struct Counts<'a> {
     pub(super) checked: usize,
     pub(super) skipped: usize,

@@ -5,7 +5,7 @@ use clap::{ArgAction, Command};
 use super::*;
 use crate::cli::{args, io};
 
-/// The list of the launcher.
+/// The launcher's list of arguments, which this test generates.
 const LIST: &str = "edges/launcher/src/words/list.txt";
 
 const HEAD: &str = "\
@@ -13,7 +13,7 @@ const HEAD: &str = "\
 # A test of the program writes it from the grammar: RMQ_BLESS=1 cargo test --lib
 ";
 
-/// Returns the list as the grammar has it, one line for each word that takes a value.
+/// Generates the list from the clap definitions: one line per argument that takes a value.
 fn list() -> String {
     let root = args::root("rmq");
     let mut list = HEAD.to_owned();
@@ -25,7 +25,7 @@ fn list() -> String {
     list
 }
 
-/// Describes a command, or the commands of a group, each by its words with a `/` between them.
+/// Describes a command, or each member of a group under the name `group/command`.
 fn describe_all(list: &mut String, name: &str, command: &Command) {
     if !command.has_subcommands() {
         return describe(list, name, command);
@@ -45,7 +45,7 @@ fn describe(list: &mut String, name: &str, command: &Command) {
         if arg.is_positional() {
             position += 1;
         }
-        // Those before it may be left out, so the last one is known by being the last word.
+        // Earlier positional arguments are optional, so the launcher identifies the final one as the last argument.
         if arg.is_positional() && position > 1 && position == positions {
             writeln!(list, "{name} last {}", kind(arg)).expect("a line");
             continue;
@@ -68,7 +68,7 @@ fn words(arg: &Arg, position: usize) -> Vec<String> {
     short.chain(long).collect()
 }
 
-/// Returns what is done with the value; a value that looks like a file must be marked.
+/// Returns how the value is used. Fails if an argument looks like a path but has no marker from `paths`.
 fn kind(arg: &Arg) -> &'static str {
     let kind = match arg.get_value_hint() {
         ValueHint::FilePath => "read",
