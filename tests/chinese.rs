@@ -13,7 +13,7 @@ use std::process::Command;
 #[cfg(target_os = "linux")]
 use std::process::Stdio;
 
-use known::is_known;
+use known::{is_chinese, is_known};
 #[cfg(target_os = "linux")]
 use rmq::clients::coredns::remarks::AFTERWARDS;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
@@ -69,13 +69,28 @@ fn printed(words: &[&str], language: &str) -> String {
 }
 
 /// Returns the help pages of a command and of all its subcommands.
-fn pages(words: &[&str]) -> String {
-    let page = printed(&[words, &["--help"]].concat(), "C");
-    let commands = page.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
+fn pages(words: &[&str], language: &str) -> String {
+    let page = |language| printed(&[words, &["--help"]].concat(), language);
+    let english = page("C");
+    let commands = english.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
     let names =
         commands.into_iter().flat_map(|(lines, _)| lines.lines()).filter_map(|line| line.split_whitespace().next());
-    let inner: String = names.filter(|name| *name != "help").map(|name| pages(&[words, &[name]].concat())).collect();
-    page + &inner
+    let inner: String =
+        names.filter(|name| *name != "help").map(|name| pages(&[words, &[name]].concat(), language)).collect();
+    page(language) + &inner
+}
+
+#[test]
+fn help_is_translated() {
+    let (english, chinese) = (pages(&[], "C"), pages(&[], "zh_CN.UTF-8"));
+    assert_eq!(english.lines().count(), chinese.lines().count());
+    let last_columns = chinese.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
+    // The last column of a line is prose. A line without columns may be a command.
+    let is_command =
+        |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
+    let is_translated = |text: &str| !text.is_ascii() && is_chinese(text);
+    let untranslated: Vec<&str> = last_columns.filter(|text| !is_translated(text) && !is_command(text)).collect();
+    assert!(untranslated.is_empty(), "add them to program.txt:\n{}", untranslated.join("\n"));
 }
 
 #[test]
@@ -94,7 +109,7 @@ fn help_and_mistakes_are_known_in_chinese() {
         &["coredns", "zone", "--port", "0"],
         &["coredns", "zone", "--port", "a"],
     ];
-    let text: String = mistakes.map(|words| printed(words, "C")).into_iter().chain([pages(&[])]).collect();
+    let text: String = mistakes.map(|words| printed(words, "C")).into_iter().chain([pages(&[], "C")]).collect();
     // The last column of a line is prose. A line without columns may be a command.
     let said = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
     let is_typed =

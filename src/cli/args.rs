@@ -5,8 +5,8 @@
 
 use std::ffi::OsString;
 
-use crate::diagnostic::Diagnostics;
 use crate::diagnostic::redact::{Text, hide};
+use crate::diagnostic::{Diagnostics, say};
 use crate::output::MessageFormat;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, Command};
@@ -97,23 +97,23 @@ fn parse(program: &str, mut words: &[OsString]) -> Parsed {
     if command.name != ROOT.name {
         grammar = grammar.args(shared());
     }
+    let mut grammar = language::command(grammar);
     let mut matches = grammar.try_get_matches_from_mut(words)?;
     // If a flag precedes the subcommand name, the loop above stops early and clap resolves the subcommand.
     while let Some((name, inner)) = matches.remove_subcommand() {
-        command =
-            command.find(&name).ok_or_else(|| grammar.error(ErrorKind::MissingSubcommand, "a command is missing"))?;
+        let missing = || grammar.error(ErrorKind::MissingSubcommand, language::message(&say!("a command is missing")));
+        command = command.find(&name).ok_or_else(missing)?;
         matches = inner;
     }
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));
     if let Some(flag) = cluster_flag {
-        let message = format!(
-            "`--{flag}` has nothing to act on: rmq never contacts a cluster\n\n  \
-             tip: give it to the command that does: kubectl apply --{flag} VALUE -f -"
-        );
+        let problem = say!("`--{}` has nothing to act on: rmq never contacts a cluster", flag);
+        let tip = say!("tip: give it to the command that does: {}", format!("kubectl apply --{flag} VALUE -f -"));
+        let message = format!("{}\n\n  {}", language::message(&problem), language::message(&tip));
         return Err(grammar.error(ErrorKind::ArgumentConflict, message));
     }
     match (command.check)(&matches) {
-        Some(message) => Err(grammar.error(ErrorKind::ArgumentConflict, message)),
+        Some(message) => Err(grammar.error(ErrorKind::ArgumentConflict, language::message(&message))),
         None => Ok((command, matches)),
     }
 }
@@ -148,7 +148,7 @@ fn explain(mut error: clap::Error) -> u8 {
         ContextValue::String(given) => text.replace(given, &hide(given, Text::Value)),
         _ => text,
     });
-    let text = language::lines(&text);
+    let text = language::clap_output(&text);
     if error.use_stderr() {
         io::write_stderr(&text);
         return FAILURE;

@@ -95,14 +95,19 @@ impl Session {
     /// Prints already translated text to stderr, unless `--quiet` is set.
     pub(crate) fn hint(&self, hint: &str) {
         if !self.quiet {
-            io::write_stderr(&language::lines(hint));
+            io::write_stderr(hint);
         }
+    }
+
+    /// Translates and prints a hint of one line, unless `--quiet` is set.
+    pub(crate) fn hint_message(&self, message: &Sentence) {
+        self.hint(&(language::message(message) + "\n"));
     }
 
     /// Prints a summary line, unless `--quiet` is set or the message format is machine-readable.
     pub(crate) fn summary(&self, summary: &Sentence) {
         if !self.quiet && matches!(self.format, MessageFormat::Text | MessageFormat::Concise) {
-            self.details(&[language::sentence(summary)]);
+            self.details(&[language::message(summary)]);
         }
     }
 
@@ -117,6 +122,13 @@ impl Session {
     pub(crate) fn hint_on_terminal(&self, hint: &str) {
         if io::stderr_is_terminal() {
             self.hint(hint);
+        }
+    }
+
+    /// Like [`Self::hint_message`], but only if stderr is a terminal.
+    pub(crate) fn hint_message_on_terminal(&self, message: &Sentence) {
+        if io::stderr_is_terminal() {
+            self.hint_message(message);
         }
     }
 

@@ -1,35 +1,68 @@
-//! What the program says beside findings, in the language of the user.
+//! Translates the command line's own text into the user's language: help, usage errors, hints and prompts.
+
+use clap::{Arg, Command};
 
 use crate::cli::io;
 use crate::diagnostic::Sentence;
-use crate::i18n::Language;
-use crate::i18n::chinese;
+use crate::i18n::{Language, chinese};
 use crate::output::report::Tongue;
 
-/// Returns a sentence in Chinese, if the user reads Chinese and it is known.
-pub(crate) fn translated(english: &str) -> Option<String> {
-    if io::language() == Language::Chinese { chinese::sentence(english) } else { None }
+fn is_chinese() -> bool {
+    io::language() == Language::Chinese
 }
 
-/// Returns a sentence in the language of the user.
-pub(crate) fn sentence(sentence: &Sentence) -> String {
-    (TONGUE.sentence)(sentence).unwrap_or_else(|| sentence.to_string())
+/// Returns the translator for reports and tables.
+pub(crate) fn translator() -> Tongue {
+    Tongue::new(io::language())
 }
 
-/// Translates reports.
-pub(crate) const TONGUE: Tongue = Tongue {
-    text: translated,
-    sentence: |sentence| match io::language() {
-        Language::Chinese => chinese::said_in_chinese(sentence),
-        Language::English => None,
-    },
-};
+/// Translates a message; `None` if it stays in English.
+pub(crate) fn try_message(message: &Sentence) -> Option<String> {
+    if is_chinese() { chinese::said_in_chinese(message) } else { None }
+}
 
-/// Returns help, hints or questions in the language of the user: only the last column, because the others are commands.
+/// Returns a message in the user's language.
+pub(crate) fn message(message: &Sentence) -> String {
+    try_message(message).unwrap_or_else(|| message.to_string())
+}
+
+/// Translates a fixed text of one or more lines. The last column of each line is a key in the catalogue.
 pub(crate) fn lines(text: &str) -> String {
-    let line = |line: &str| {
-        let (columns, said) = line.rfind("  ").map_or(("", line), |end| line.split_at(end + 2));
-        columns.to_owned() + &translated(said.trim_end()).unwrap_or_else(|| said.to_owned())
+    translate_last_column(text, |english| chinese::lookup(english).map(str::to_owned))
+}
+
+/// Translates our help texts in a command and its subcommands, before clap lays them out.
+pub(crate) fn command(mut definition: Command) -> Command {
+    if !is_chinese() {
+        return definition;
+    }
+    let translate = |text: &clap::builder::StyledStr| lines(&text.to_string());
+    if let Some(about) = definition.get_about().map(translate) {
+        definition = definition.about(about);
+    }
+    if let Some(examples) = definition.get_after_help().map(translate) {
+        definition = definition.after_help(examples);
+    }
+    let translate_arg = |arg: Arg| match arg.get_help().map(translate) {
+        Some(help) => arg.help(help),
+        None => arg,
     };
-    text.split('\n').map(line).collect::<Vec<_>>().join("\n")
+    definition.mut_args(translate_arg).mut_subcommands(command)
+}
+
+/// Translates the text that clap adds to help and usage errors. clap has no API for that, so this matches patterns.
+pub(crate) fn clap_output(text: &str) -> String {
+    translate_last_column(text, chinese::translate_clap)
+}
+
+/// Columns are separated by two spaces. All but the last hold commands and flags, which are never translated.
+fn translate_last_column(text: &str, translate: fn(&str) -> Option<String>) -> String {
+    if !is_chinese() {
+        return text.to_owned();
+    }
+    let translate_line = |line: &str| {
+        let (columns, last) = line.rfind("  ").map_or(("", line), |end| line.split_at(end + 2));
+        columns.to_owned() + &translate(last.trim_end()).unwrap_or_else(|| last.to_owned())
+    };
+    text.split('\n').map(translate_line).collect::<Vec<_>>().join("\n")
 }

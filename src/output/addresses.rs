@@ -3,41 +3,52 @@
 use crate::diagnostic::say;
 use serde::Serialize;
 
-use super::report::Translate;
+use super::translator::{Tongue, Translate};
 use super::{escape, json, one_line};
 use crate::clients::addresses::{Address, AtNode};
 
-const NOBODY: &str = "-";
+const EMPTY_CELL: &str = "-";
+/// The node name of a node port that is not tied to one node.
+const ANY_NODE: &str = "any node";
 
 /// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
 pub fn table(addresses: &[Address], translate: Translate) -> String {
-    let say = sayer(translate);
-    let suffix = common_domain(addresses);
-    let title = say(&say!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
-    let rows = addresses.iter().map(|one| inside(one, &suffix, say));
-    let inside = format!("{title}\n{}", columns(["COMPONENT", "INSIDE", "FROM", "FOR"].map(say), rows));
-    let at_nodes = addresses.iter().filter_map(|one| outside(one, say));
-    if at_nodes.clone().next().is_none() {
-        return format!("{inside}\n{}\n", say("Clients outside of the Kubernetes cluster cannot connect."));
-    }
-    let outside = columns(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(say), at_nodes);
-    let tests = tests(addresses);
-    let about = say("From where the clients run, each of these must succeed:");
-    let tests = if tests.is_empty() { tests } else { format!("\n{about}\n{tests}") };
-    format!("{inside}\n{}\n{outside}{tests}", say("Outside:"))
+    table_in(addresses, Tongue::from_text(translate))
 }
 
-fn inside(address: &Address, suffix: &str, say: impl Fn(&str) -> String) -> [String; 4] {
+/// Like [`table`], but can also translate messages by their templates.
+pub fn table_in(addresses: &[Address], translator: Tongue) -> String {
+    let fixed = |english: &str| translator.fixed(english);
+    let suffix = common_domain(addresses);
+    let title = translator.message(&say!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
+    let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
+    let internal = format!("{title}\n{}", columns(["COMPONENT", "INSIDE", "FROM", "FOR"].map(fixed), rows));
+    let rows = addresses.iter().filter_map(|address| external_row(address, translator));
+    if rows.clone().next().is_none() {
+        return format!("{internal}\n{}\n", fixed("Clients outside of the Kubernetes cluster cannot connect."));
+    }
+    let external = columns(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(fixed), rows);
+    let tests = test_commands(addresses);
+    let heading = fixed("From where the clients run, each of these must succeed:");
+    let tests = if tests.is_empty() { tests } else { format!("\n{heading}\n{tests}") };
+    format!("{internal}\n{}\n{external}{tests}", fixed("Outside:"))
+}
+
+fn internal_row(address: &Address, suffix: &str, translator: Tongue) -> [String; 4] {
     let (host, port) = address.inside.rsplit_once(':').unwrap_or((&address.inside, ""));
     let short = format!("{}:{port}", host.strip_suffix(suffix).unwrap_or(host));
-    [address.component.to_owned(), short, say(address.source), say(address.purpose)]
+    [address.component.to_owned(), short, translator.fixed(address.source), translator.fixed(address.purpose)]
 }
 
-fn outside(address: &Address, say: impl Fn(&str) -> String) -> Option<[String; 5]> {
+fn external_row(address: &Address, translator: Tongue) -> Option<[String; 5]> {
     let node = address.node.as_ref()?;
-    let outside = address.outside.clone().unwrap_or_else(|| NOBODY.to_owned());
-    let at = say(&format!("{} {}", node.name, socket(node)));
-    Some([address.component.to_owned(), outside, at, say(address.source), say(address.purpose)])
+    let external = address.outside.clone().unwrap_or_else(|| EMPTY_CELL.to_owned());
+    let at = match node.name.as_str() {
+        ANY_NODE => translator.message(&say!("any node {}", socket(node))),
+        name => format!("{name} {}", socket(node)),
+    };
+    let (source, purpose) = (translator.fixed(address.source), translator.fixed(address.purpose));
+    Some([address.component.to_owned(), external, at, source, purpose])
 }
 
 /// Returns the longest domain suffix that all in-cluster hosts share, including its leading dot.
@@ -52,10 +63,6 @@ fn common_domain(addresses: &[Address]) -> String {
     };
     let first = hosts.clone().next().and_then(|host| host.find('.').and_then(|at| host.get(at..))).unwrap_or_default();
     hosts.fold(first.to_owned(), common)
-}
-
-pub(super) fn sayer(translate: Translate) -> impl Fn(&str) -> String + Copy {
-    move |english| one_line(translate(english).as_deref().unwrap_or(english))
 }
 
 /// Formats a table with aligned columns.
@@ -84,7 +91,7 @@ fn socket(node: &AtNode) -> String {
     format!("{}:{}", node.address, node.port)
 }
 
-fn tests(addresses: &[Address]) -> String {
+fn test_commands(addresses: &[Address]) -> String {
     let mut tests: Vec<&str> =
         addresses.iter().filter(|address| address.outside.is_some()).map(|one| one.test.as_str()).collect();
     tests.dedup();
@@ -124,7 +131,11 @@ pub fn json(addresses: &[Address]) -> String {
 
 /// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
 pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
-    let say = sayer(translate);
+    firewalld_in(addresses, Tongue::from_text(translate))
+}
+
+/// Like [`firewalld`], but can also translate messages by their templates.
+pub fn firewalld_in(addresses: &[Address], translator: Tongue) -> String {
     let mut nodes: Vec<(&AtNode, Vec<&Address>)> = Vec::new();
     for (address, node) in addresses.iter().filter_map(at_node) {
         match nodes.iter_mut().find(|(known, _)| known.name == node.name) {
@@ -133,9 +144,10 @@ pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
         }
     }
     if nodes.is_empty() {
-        return say("# no node has a port to open: clients outside of the Kubernetes cluster cannot connect") + "\n";
+        let comment = "# no node has a port to open: clients outside of the Kubernetes cluster cannot connect";
+        return translator.fixed(comment) + "\n";
     }
-    nodes.iter().map(|(node, addresses)| zone(node, addresses, say)).collect::<Vec<_>>().join("\n")
+    nodes.iter().map(|(node, addresses)| node_commands(node, addresses, translator)).collect::<Vec<_>>().join("\n")
 }
 
 /// Skips load balancers, which do not run firewalld.
@@ -143,11 +155,15 @@ fn at_node(address: &Address) -> Option<(&Address, &AtNode)> {
     address.node.as_ref().filter(|node| node.is_node).map(|node| (address, node))
 }
 
-fn zone(node: &AtNode, addresses: &[&Address], say: impl Fn(&str) -> String) -> String {
-    let port = |Address { name, purpose, source, node, .. }: &&Address| {
-        let about = say(&say!("# {}: {}, from {}", name, purpose, source));
-        node.as_ref().map(|node| format!("{about}\nfirewall-cmd --permanent --add-port={}/tcp\n", node.port))
+fn node_commands(node: &AtNode, addresses: &[&Address], translator: Tongue) -> String {
+    let open_port = |Address { name, purpose, source, node, .. }: &&Address| {
+        let comment = translator.message(&say!("# {}: {}, from {}", name, purpose, source));
+        node.as_ref().map(|node| format!("{comment}\nfirewall-cmd --permanent --add-port={}/tcp\n", node.port))
     };
-    let ports: String = addresses.iter().filter_map(port).collect();
-    format!("{}\n{ports}firewall-cmd --reload\n", say(&say!("# on {} ({})", node.name, node.address)))
+    let ports: String = addresses.iter().filter_map(open_port).collect();
+    let heading = match node.name.as_str() {
+        ANY_NODE => say!("# on any node ({})", node.address),
+        name => say!("# on {} ({})", name, node.address),
+    };
+    format!("{}\n{ports}firewall-cmd --reload\n", translator.message(&heading))
 }

@@ -40,7 +40,7 @@ fn translated(sentence: &Sentence, language: Language) -> String {
 /// Translates a message and ends it with a period.
 fn sentence(sentence: &Sentence, language: Language) -> String {
     let text = translated(sentence, language);
-    if text.ends_with(['.', '。']) { text } else { text + language.pick(".", "。") }
+    if text.ends_with(['.', '。']) { text } else { text + Said(".", "。").text(language) }
 }
 
 /// Returns the first line: the worst effect, and whether the assessment is complete.
@@ -60,7 +60,7 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         parts.insert(if is_severe { parts.len() } else { 0 }, unknown);
     }
     if !parts.is_empty() {
-        return parts.join(language.pick(" ", ""));
+        return parts.join(Said(" ", "").text(language));
     }
     let text = match plan.changed + plan.added {
         differences if differences > assessment.unrelated || !assessment.harmless.is_empty() => HARMLESS,

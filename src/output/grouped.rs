@@ -60,7 +60,7 @@ pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language
             let own: Vec<&str> =
                 notes.chain(other.help.iter().filter(|_| other.help != first.help)).map(String::as_str).collect();
             let frame = if own.is_empty() { ALSO_AT } else { ALSO_AT_WITH };
-            merged.notes.push(frame.with(language, &[&place, &own.join(language.pick("; ", "；"))]));
+            merged.notes.push(frame.with(language, &[&place, &own.join(Said("; ", "；").text(language))]));
         }
         let rest = group.others.len().checked_sub(MAX_LISTED).filter(|rest| *rest > 0);
         merged.notes.extend(rest.map(|rest| MORE.with(language, &[&rest.to_string()])));

@@ -1,7 +1,7 @@
 //! Formats the images of a cluster as a table, or as commands that mirror them to a private registry.
 
-use super::addresses::{columns, sayer};
-use super::report::Translate;
+use super::addresses::columns;
+use super::translator::{Tongue, Translate};
 use crate::cluster::image_reference::{Reference, mirrored};
 use crate::macros::words;
 use crate::pipeline::ImageUse;
@@ -22,13 +22,13 @@ words! {
 
 /// Returns a table of image references, whether each is a tag or a digest, and the components that use it.
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
-    let say = sayer(translate);
+    let fixed = |english: &str| Tongue::from_text(translate).fixed(english);
     let row = |image: &ImageUse| {
-        let rule = say(if is_pinned(&image.reference) { "digest" } else { "tag" });
+        let rule = fixed(if is_pinned(&image.reference) { "digest" } else { "tag" });
         // The column is as wide as `digest`, even if there are only tags.
         [image.reference.clone(), format!("{rule:6}"), image.used_by.join(", ")]
     };
-    columns(["IMAGE", "BY", "USED BY"].map(say), images.iter().map(row))
+    columns(["IMAGE", "BY", "USED BY"].map(fixed), images.iter().map(row))
 }
 
 /// Returns a hint on how to pin a mutable tag; `None` if all images are pinned by digest.

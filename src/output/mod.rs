@@ -34,6 +34,7 @@ pub(crate) mod sarif;
 pub mod survival;
 #[cfg(feature = "cli")]
 pub mod text;
+mod translator;
 #[cfg(feature = "cli")]
 mod window;
 

@@ -53,8 +53,8 @@ fn verdict_lines(reach: &Reach, restriction: Option<&str>, language: Language) -
     let verdict = if reach.is_unsure { Said("may work", "不确定能否连接") } else { verdict(reach.verdict) };
     let verdict = restriction.unwrap_or(verdict.text(language));
     let mut text = Said("{}: {}\n", "{}：{}\n").with(language, &[whose(reach.position).text(language), verdict]);
-    text += &SENTENCE.with(language, &[language.pick(reach.reason, reach.reason_zh)]);
-    let remedy = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| language.pick(english, chinese));
+    text += &SENTENCE.with(language, &[Said(reach.reason, reach.reason_zh).text(language)]);
+    let remedy = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Said(english, chinese).text(language));
     text.extend(remedy.map(|remedy| SENTENCE.with(language, &[remedy])));
     text
 }

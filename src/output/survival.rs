@@ -143,7 +143,8 @@ fn details(outcome: &Outcome, language: Language) -> impl Iterator<Item = String
 
 fn group(fate: &Fate, language: Language) -> String {
     let (left, brokers) = (fate.left.to_string(), fate.brokers.to_string());
-    let others = language.pick(&fate.count.saturating_sub(1).to_string(), &fate.count.to_string()).to_owned();
+    // The English text counts the other groups, and the Chinese text counts all of them.
+    let others = if language == Language::English { fate.count.saturating_sub(1) } else { fate.count }.to_string();
     let first = list(std::slice::from_ref(&fate.group), language);
     let name = match fate.count {
         1 => first,
@@ -161,8 +162,7 @@ fn list(names: &[String], language: Language) -> String {
     let mut text = String::new();
     for (number, name) in names.iter().take(MOST_NAMES).enumerate() {
         if number > 0 {
-            text +=
-                if number + 1 == names.len() { language.pick(" and ", " 和 ") } else { language.pick(", ", "、") };
+            text += if number + 1 == names.len() { Said(" and ", " 和 ") } else { Said(", ", "、") }.text(language);
         }
         text += &one_line(name);
     }

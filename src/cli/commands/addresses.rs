@@ -56,8 +56,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     io::write_stdout(&match form {
         "csv" => output::addresses::csv(&all),
         "json" => output::addresses::json(&all),
-        "firewalld" => output::addresses::firewalld(&all, language::translated),
-        _ => output::addresses::table(&all, language::translated),
+        "firewalld" => output::addresses::firewalld_in(&all, language::translator()),
+        _ => output::addresses::table_in(&all, language::translator()),
     })
 }
 

@@ -8,7 +8,7 @@ use crate::cli::{io, pages};
 
 use crate::analysis::lint;
 use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, nearest, say};
-use crate::i18n::Language;
+use crate::i18n::{Language, Said};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table};
 
@@ -104,30 +104,31 @@ fn about_key(
 fn described(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
     let mut lines = vec![format!("{} ({file})", key.name)];
     if let Some([english, chinese]) = keys::about(key.name) {
-        lines.push(language.pick(english, chinese).to_owned());
+        lines.push(Said(english, chinese).text(language).to_owned());
     }
     let of = match key.kind {
-        KeyType::Bool => language.pick("true or false", "true 或 false").to_owned(),
-        KeyType::Int | KeyType::Long => language.pick("a whole number", "整数").to_owned(),
-        KeyType::Double => language.pick("a number", "数字").to_owned(),
+        KeyType::Bool => Said("true or false", "true 或 false").text(language).to_owned(),
+        KeyType::Int | KeyType::Long => Said("a whole number", "整数").text(language).to_owned(),
+        KeyType::Double => Said("a number", "数字").text(language).to_owned(),
         KeyType::Enum(choices) => choices.words().collect::<Vec<_>>().join(", "),
-        KeyType::String => language.pick("text", "文本").to_owned(),
+        KeyType::String => Said("text", "文本").text(language).to_owned(),
     };
     let default = match key.default {
-        DefaultValue::Value("") | DefaultValue::Null => language.pick("none", "无"),
+        DefaultValue::Value("") | DefaultValue::Null => Said("none", "无").text(language),
         DefaultValue::Value(text) => text,
-        DefaultValue::Computed => language.pick("from the machine", "取自机器"),
+        DefaultValue::Computed => Said("from the machine", "取自机器").text(language),
     };
     let end = |version: Option<Version>| version.map(|it| it.to_string()).unwrap_or_default();
     let versions = keys::versions_with(kind, key.name).into_iter().map(|range| match (range.first, range.last) {
-        (None, None) => language.pick("all that are known", "所有已知版本").to_owned(),
+        (None, None) => Said("all that are known", "所有已知版本").text(language).to_owned(),
         (first, last) => format!("{} – {}", end(first), end(last)),
     });
     let versions: Vec<String> = versions.collect();
-    lines.push(format!("{}: {of}", language.pick("value", "值")));
+    lines.push(Said("value: {}", "值: {}").with(language, &[&of]));
     if let Some(table) = table {
-        lines.push(format!("{} {}: {default}", language.pick("default in", "默认值，版本"), table.version()));
+        let line = Said("default in {}: {}", "默认值，版本 {}: {}");
+        lines.push(line.with(language, &[&table.version().to_string(), default]));
     }
-    lines.push(format!("{}: {}\n", language.pick("versions", "版本"), versions.join(", ")));
+    lines.push(Said("versions: {}\n", "版本: {}\n").with(language, &[&versions.join(", ")]));
     lines.join("\n")
 }

@@ -8,7 +8,7 @@ use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use crate::clients::hosts::{self, Form, Os};
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "hosts",
@@ -42,7 +42,7 @@ fn grammar(command: Command) -> Command {
 fn check(matches: &ArgMatches) -> Option<Sentence> {
     let is_stdin = |name| matches.get_many::<PathBuf>(name).into_iter().flatten().any(|path| inputs::is_stdin(path));
     (is_stdin("apply") && is_stdin("values"))
-        .then(|| "`-f -` and `--apply -` both read stdin, which can be read only once".into())
+        .then(|| say!("`-f -` and `--apply -` both read stdin, which can be read only once"))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {

@@ -38,8 +38,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let cluster = pipeline::known(&session.sources, &session.inputs, &inputs::release(matches, session));
     let uses = session.take(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = text(matches, "script").and_then(CopyTool::parse) else {
-        io::write_stdout(&images::table(&uses, language::translated))?;
-        images::pin_hint(&uses).inspect(|hint| session.hint(hint));
+        io::write_stdout(&images::table(&uses, language::translator().text))?;
+        images::pin_hint(&uses).inspect(|hint| session.hint(&language::lines(hint)));
         return Ok(());
     };
     let to = text(matches, "to").map(answer::registry).transpose()?;

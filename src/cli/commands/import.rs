@@ -6,7 +6,7 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
-use crate::cli::io;
+use crate::cli::{io, language};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::pipeline::import::{Imported, import};
 
@@ -56,18 +56,20 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     match target {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {
-            session.hint("The passwords are not kept: give `--secrets FILE`, or make the Secrets yourself.\n");
+            // A message would mask `FILE`, because it follows an option whose name suggests a secret.
+            let hint = "The passwords are not kept: give `--secrets FILE`, or make the Secrets yourself.\n";
+            session.hint(&language::lines(hint));
         }
         _ => {}
     }
     if !secrets.is_empty() {
-        session.hint(
+        session.hint_message(&say!(
             "RocketMQ 5.5.0 lets every account change broker settings and consumer groups. \
-             ACL 1.0 required `admin: true` for both.\n",
-        );
+             ACL 1.0 required `admin: true` for both."
+        ));
     }
     if values.is_empty() {
-        session.hint("These files have no topics, consumer groups or accounts that can be imported.\n");
+        session.hint_message(&say!("These files have no topics, consumer groups or accounts that can be imported."));
     }
     io::write_stdout(&values)
 }

@@ -8,7 +8,7 @@ use super::{Subcommand, flags, inputs, paths, text};
 use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::output;
 use crate::pipeline;
 use crate::values::Input;
@@ -50,7 +50,7 @@ fn grammar(command: Command) -> Command {
 fn check(matches: &ArgMatches) -> Option<Sentence> {
     let files = ["old", "new"].map(|name| matches.get_one::<PathBuf>(name));
     let are_both = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
-    are_both.then(|| "stdin can be only one of the two files".into())
+    are_both.then(|| say!("stdin can be only one of the two files"))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {

@@ -161,7 +161,7 @@ fn write_report(matches: &ArgMatches, session: &Session, done: &Done) -> Result<
     let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match text(matches, "report-format") {
         Some("json") => report::json(&session.sources, done),
-        _ => report::text_in(&session.sources, done, language::TONGUE),
+        _ => report::text_in(&session.sources, done, language::translator()),
     };
     if inputs::is_stdin(&path) {
         io::write_stderr(&report);

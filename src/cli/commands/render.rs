@@ -103,7 +103,7 @@ fn print(manifests: &Manifests, form: Option<&str>) -> Result<(), Diagnostics> {
 fn write_folder(folder: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
     let files = files::files(&manifests.objects);
     let stale = io::write_directory(folder, &files)?;
-    session.hint_on_terminal(&format!("{} files are written to {}\n", files.len(), folder.display()));
+    session.hint_message_on_terminal(&say!("{} files are written to {}", files.len(), folder.display()));
     Ok(stale)
 }
 

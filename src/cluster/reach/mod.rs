@@ -3,7 +3,7 @@
 mod access;
 mod position;
 mod proxies;
-mod sentences;
+mod reasons;
 
 use super::Listener;
 use super::{Entrance, Role};

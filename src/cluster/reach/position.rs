@@ -8,10 +8,10 @@ use std::net::IpAddr;
 
 use serde::Serialize;
 
-use super::sentences::{self, Said};
-use super::{Access, Endpoint, Outside};
+use super::{Access, Endpoint, Outside, reasons};
 use crate::cluster::model::Road;
 use crate::cluster::{Advertised, Role, naming};
+use crate::i18n::Said;
 use crate::macros::words;
 use crate::values::{DnsStrategy, Exposure};
 
@@ -122,8 +122,8 @@ impl Reach {
             is_unsure: false,
             reason: reason.0,
             reason_zh: reason.1,
-            remedy: remedy.map(|said| said.0),
-            remedy_zh: remedy.map(|said| said.1),
+            remedy: remedy.map(|remedy| remedy.0),
+            remedy_zh: remedy.map(|remedy| remedy.1),
             name_servers: Vec::new(),
             names: Vec::new(),
             connections: Vec::new(),
@@ -175,12 +175,10 @@ impl Access {
     /// Returns the verdict for brokers that advertise addresses which only Pods can reach.
     fn judge_internal(&self, position: Position) -> (Verdict, Said, Option<Said>) {
         match (self.road, position.is_in_cluster()) {
-            (Road::Values, true) => (Verdict::Works, sentences::FULL_NAMES, None),
-            (Road::Values, false) => {
-                (Verdict::Fails, sentences::NAMES_OF_THIS_CLUSTER, Some(sentences::GIVE_NODE_PORTS))
-            }
-            (Road::Manifests, true) => (Verdict::Works, sentences::PODS, None),
-            (Road::Manifests, false) => (Verdict::Fails, sentences::ONLY_PODS, Some(sentences::LINT_SAYS)),
+            (Road::Values, true) => (Verdict::Works, reasons::FULL_NAMES, None),
+            (Road::Values, false) => (Verdict::Fails, reasons::NAMES_OF_THIS_CLUSTER, Some(reasons::GIVE_NODE_PORTS)),
+            (Road::Manifests, true) => (Verdict::Works, reasons::PODS, None),
+            (Road::Manifests, false) => (Verdict::Fails, reasons::ONLY_PODS, Some(reasons::LINT_SAYS)),
         }
     }
 
@@ -195,41 +193,39 @@ impl Access {
         let lacks_address = |one: &Endpoint| one.role == Role::Broker && one.outside.is_none();
         if self.road == Road::Values && is_balanced && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
-                (Works, sentences::FULL_NAMES, None)
+                (Works, reasons::FULL_NAMES, None)
             } else {
-                (Fails, sentences::BALANCERS_UNKNOWN, Some(sentences::GIVE_BALANCERS))
+                (Fails, reasons::BALANCERS_UNKNOWN, Some(reasons::GIVE_BALANCERS))
             };
         }
         let is_shut = servers(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
         let needs_port = is_shut && !position.is_in_cluster();
         if needs_port && !self.has_chosen_ports {
-            return (Fails, sentences::SERVERS_INSIDE, Some(sentences::OPEN_SERVERS));
+            return (Fails, reasons::SERVERS_INSIDE, Some(reasons::OPEN_SERVERS));
         }
         let has_brokers = self.has_brokers();
         if needs_port || !has_brokers {
-            let reason = if has_brokers { sentences::NODES } else { sentences::UNTOLD };
-            return (Works, reason, needs_port.then_some(sentences::LOOK_PORT_UP));
+            let reason = if has_brokers { reasons::NODES } else { reasons::UNTOLD };
+            return (Works, reason, needs_port.then_some(reasons::LOOK_PORT_UP));
         }
         let has_domain = !self.external.domain.is_empty();
         match (advertise, position) {
             (Advertised::Service, _) => self.judge_internal(position),
             (Advertised::Address, SameNamespace | OtherNamespace) if is_balanced => {
-                (Works, sentences::BALANCERS_FOR_PODS, None)
+                (Works, reasons::BALANCERS_FOR_PODS, None)
             }
-            (Advertised::Address, OtherCluster | Outside) if is_balanced => (Works, sentences::BALANCERS, None),
-            (Advertised::Address, SameNamespace | OtherNamespace) => (Works, sentences::ADDRESSES_FOR_PODS, None),
+            (Advertised::Address, OtherCluster | Outside) if is_balanced => (Works, reasons::BALANCERS, None),
+            (Advertised::Address, SameNamespace | OtherNamespace) => (Works, reasons::ADDRESSES_FOR_PODS, None),
             (Advertised::Address, OtherCluster | Outside) if self.road == Road::Manifests => {
-                (Works, sentences::NODES, None)
+                (Works, reasons::NODES, None)
             }
-            (Advertised::Address, OtherCluster | Outside) => (Works, sentences::ADDRESSES, None),
-            (Advertised::Name, SameNamespace) if !has_domain => (Works, sentences::NAMES_OF_SERVICES, None),
+            (Advertised::Address, OtherCluster | Outside) => (Works, reasons::ADDRESSES, None),
+            (Advertised::Name, SameNamespace) if !has_domain => (Works, reasons::NAMES_OF_SERVICES, None),
             (Advertised::Name, SameNamespace | OtherNamespace) => {
-                (WorksWithNames, sentences::CLUSTER_DNS, Some(sentences::TELL_CLUSTER_DNS))
+                (WorksWithNames, reasons::CLUSTER_DNS, Some(reasons::TELL_CLUSTER_DNS))
             }
-            (Advertised::Name, OtherCluster) => (WorksWithNames, sentences::OTHER_DNS, Some(sentences::TELL_OTHER_DNS)),
-            (Advertised::Name, Outside) => {
-                (WorksWithNames, sentences::EVERY_MACHINE, Some(sentences::TELL_EVERY_MACHINE))
-            }
+            (Advertised::Name, OtherCluster) => (WorksWithNames, reasons::OTHER_DNS, Some(reasons::TELL_OTHER_DNS)),
+            (Advertised::Name, Outside) => (WorksWithNames, reasons::EVERY_MACHINE, Some(reasons::TELL_EVERY_MACHINE)),
         }
     }
 

@@ -1,103 +1,135 @@
-//! What `rmq` says in Chinese: the tables have the English words of the code, and below them what a Chinese operator would
-//! say. sentences.txt is for findings, which the page shows as well; program.txt for help and reports, which it does not;
-//! plan.txt for `rmq plan`, import.txt for `rmq import`, rules.txt for lint rules.
+//! The Chinese message catalogue.
 //!
-//! `{}` stands for whatever the code puts there, in both languages in the same order unless it has a number.
+//! An entry is two lines: the English template exactly as it is in the code, and its translation. `{}` is a
+//! placeholder. A translation that reorders the arguments numbers them: `{1}`, `{0}`.
+//!
+//! | file | messages |
+//! |---|---|
+//! | sentences.txt | diagnostics; the web UI also loads this file |
+//! | joints.txt | templates that only join other messages; the web UI also loads this file |
+//! | rules.txt | lint rules |
+//! | program.txt | `--help`, usage errors, prompts, tables and reports |
+//! | plan.txt, import.txt | `rmq plan` and `rmq import` |
+//! | clap.txt | the text that clap generates |
+//! | codes.txt | the descriptions of the codes in `diagnostic::code` |
 
-mod codes;
-mod finished;
+mod matcher;
 
 use std::sync::LazyLock;
 
-use crate::diagnostic::{Diagnostic, Diagnostics, Gap, Sentence};
-pub use codes::meaning;
-pub use finished::sentence;
+use crate::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, Gap, Sentence};
+pub use matcher::sentence;
+#[cfg(feature = "cli")]
+pub(crate) use matcher::translate_clap;
 
-const TABLES: [&str; 5] = [
+const CLAP: &str = include_str!("clap.txt");
+
+const TABLES: [&str; 6] = [
     include_str!("sentences.txt"),
     include_str!("program.txt"),
+    CLAP,
     include_str!("plan.txt"),
     include_str!("import.txt"),
     include_str!("rules.txt"),
 ];
 
-/// What only joins others: any text would fit these as a pattern.
+/// Not in `TABLES`, because the matcher would match almost any text against these templates.
 const JOINTS: &str = include_str!("joints.txt");
 
-/// Each English sentence with the Chinese one, by the English.
-static SENTENCES: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
-    let mut sentences: Vec<_> = TABLES.into_iter().chain([JOINTS]).flat_map(pairs).collect();
-    sentences.sort_unstable();
-    sentences
+/// Not in `TABLES`, so that the web UI, which never shows these descriptions, does not link them.
+const CODES: &str = include_str!("codes.txt");
+
+/// The entries of `TABLES` and `JOINTS`, sorted by their English template.
+static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+    let mut catalogue: Vec<_> = TABLES.into_iter().chain([JOINTS]).flat_map(entries).collect();
+    catalogue.sort_unstable();
+    catalogue
 });
 
-/// Returns the findings with every sentence that is known in Chinese.
-pub fn findings(found: &Diagnostics) -> Diagnostics {
-    found.iter().cloned().map(finding).collect()
+/// Translates diagnostics. A text that is not in the catalogue stays in English.
+pub fn findings(diagnostics: &Diagnostics) -> Diagnostics {
+    diagnostics.iter().cloned().map(translate_diagnostic).collect()
 }
 
-fn finding(mut found: Diagnostic) -> Diagnostic {
-    let said = std::mem::take(&mut found.said);
-    let texts = std::iter::once(&mut found.message).chain(&mut found.notes).chain(&mut found.help);
-    for text in texts.chain(found.labels.iter_mut().map(|label| &mut label.text)) {
-        let sentence = said.iter().find(|sentence| sentence.as_str() == text.as_str());
-        // A finding that somebody made of a finished text has no gaps.
-        if let Some(chinese) = sentence.and_then(said_in_chinese).or_else(|| finished::sentence(text)) {
+fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
+    let messages = std::mem::take(&mut diagnostic.said);
+    let texts = std::iter::once(&mut diagnostic.message).chain(&mut diagnostic.notes).chain(&mut diagnostic.help);
+    for text in texts.chain(diagnostic.labels.iter_mut().map(|label| &mut label.text)) {
+        // The fields are public, so a text may have been set without a message.
+        let message = messages.iter().find(|message| message.as_str() == text.as_str());
+        if let Some(chinese) = message.map_or_else(|| sentence(text), translate_or_match) {
             *text = chinese;
         }
     }
-    found
+    diagnostic
 }
 
-/// Returns a sentence in Chinese, when it is known. What stands in its gaps stays, unless it is a sentence or a word of ours.
-pub fn said_in_chinese(sentence: &Sentence) -> Option<String> {
-    let gaps = sentence.gaps().iter().map(|gap| match gap {
+/// Translates a message of a diagnostic. Falls back to the matcher for a message that has lost its template.
+///
+/// That happens if a library user builds it from a formatted string, or if a masked secret spans two arguments.
+pub(crate) fn translate_or_match(message: &Sentence) -> Option<String> {
+    said_in_chinese(message).or_else(|| sentence(message))
+}
+
+/// Translates a message; `None` if its template is not in the catalogue.
+///
+/// An argument is translated only if it is a message or a catalogue entry itself, and is not between backticks.
+pub fn said_in_chinese(message: &Sentence) -> Option<String> {
+    let args = message.gaps().iter().map(|arg| match arg {
         Gap::Sentence(inner) => said_in_chinese(inner).unwrap_or_else(|| inner.to_string()),
         Gap::Text(text) => text.clone(),
     });
-    let gaps: Vec<String> = gaps.collect();
-    Some(filled(known(sentence.template())?, &gaps, |gap| known(gap).map(str::to_owned)))
+    let args: Vec<String> = args.collect();
+    Some(substitute(lookup(message.template())?, &args, |arg| lookup(arg).map(str::to_owned)))
 }
 
-fn known(english: &str) -> Option<&'static str> {
-    let place = SENTENCES.binary_search_by(|(known, _)| (*known).cmp(english)).ok()?;
-    SENTENCES.get(place).map(|(_, chinese)| *chinese)
+/// Returns the Chinese description of a code in the ranges 0xx and 1xx.
+pub fn meaning(code: Code) -> Option<&'static str> {
+    let (_, description) = INPUT_CODES.iter().chain(MANIFEST_CODES).find(|(known, _)| known.number == code.number)?;
+    entries(CODES).find(|(english, _)| *english == description.trim()).map(|(_, chinese)| chinese)
 }
 
-/// Puts what stood in the gaps into those of the Chinese sentence; `say` knows the words of ours among it.
-fn filled(chinese: &str, gaps: &[impl AsRef<str>], say: impl Fn(&str) -> Option<String>) -> String {
-    let (mut text, mut rest, mut next) = (Spaced::default(), chinese, 0);
+/// Returns the translation of a fixed text or of a template. The key must match exactly.
+pub(crate) fn lookup(english: &str) -> Option<&'static str> {
+    let index = CATALOGUE.binary_search_by(|(key, _)| (*key).cmp(english)).ok()?;
+    CATALOGUE.get(index).map(|(_, chinese)| *chinese)
+}
+
+/// Fills the placeholders of a Chinese template. Arguments outside of backticks go through `translate_arg`.
+fn substitute(chinese: &str, args: &[impl AsRef<str>], translate_arg: impl Fn(&str) -> Option<String>) -> String {
+    let (mut text, mut rest, mut next) = (SpacedText::default(), chinese, 0);
     while let Some((before, after)) = rest.split_once('{') {
         text.push(before);
-        let number = after.split_once('}').filter(|(number, _)| number.chars().all(|letter| letter.is_ascii_digit()));
-        let Some((number, behind)) = number else {
-            // A brace that belongs to the sentence.
+        let number = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
+        let Some((number, remainder)) = number else {
+            // This brace is literal text, not a placeholder.
             text.push("{");
             rest = after;
             continue;
         };
-        let place = number.parse().unwrap_or(next);
+        let index = number.parse().unwrap_or(next);
         next += usize::from(number.is_empty());
-        let gap = gaps.get(place).map_or("", AsRef::as_ref);
-        // Between backticks is what the user has written.
-        let said = if text.is_in_code() { None } else { say(gap) };
-        text.push(said.as_deref().unwrap_or(gap));
-        rest = behind;
+        let arg = args.get(index).map_or("", AsRef::as_ref);
+        // Text between backticks is user input.
+        let translated = if text.is_in_code() { None } else { translate_arg(arg) };
+        text.push(translated.as_deref().unwrap_or(arg));
+        rest = remainder;
     }
     text.push(rest);
     text.0
 }
 
-/// A text with a blank wherever Chinese meets Latin letters or code.
+/// Joins pieces of text, and inserts a space where Chinese meets Latin letters, digits or code.
 #[derive(Default)]
-struct Spaced(String);
+struct SpacedText(String);
 
-impl Spaced {
+impl SpacedText {
     fn push(&mut self, piece: &str) {
-        let is_latin = |letter: char| letter.is_ascii_alphanumeric() || letter == '`';
-        let meet = self.0.ends_with(is_ideograph) && piece.starts_with(is_latin)
+        let is_latin = |ch: char| ch.is_ascii_alphanumeric() || ch == '`';
+        let needs_space = self.0.ends_with(is_ideograph) && piece.starts_with(is_latin)
             || self.0.ends_with(is_latin) && piece.starts_with(is_ideograph);
-        if meet && !self.is_in_code() {
+        if needs_space && !self.is_in_code() {
             self.0.push(' ');
         }
         self.0.push_str(piece);
@@ -108,12 +140,23 @@ impl Spaced {
     }
 }
 
-fn is_ideograph(letter: char) -> bool {
-    ('\u{4e00}'..='\u{9fff}').contains(&letter)
+fn is_ideograph(ch: char) -> bool {
+    ('\u{4e00}'..='\u{9fff}').contains(&ch)
 }
 
-/// Returns each English sentence of a table with the Chinese one.
-fn pairs(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
+/// Parses a catalogue file into pairs of English template and translation.
+fn entries(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let mut lines = table.lines().filter(|line| !line.is_empty());
     std::iter::from_fn(move || Some((lines.next()?, lines.next()?)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_code_is_described_once() {
+        let descriptions: Vec<&str> = INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(_, text)| text.trim()).collect();
+        assert_eq!(descriptions, entries(CODES).map(|(english, _)| english).collect::<Vec<_>>());
+    }
 }

@@ -22,28 +22,17 @@ use crate::pipeline::{Changed, Expansion, PostRendered};
 use crate::post_render::{Effect, Left, Planned};
 use crate::yaml::edit::{CannotEdit, Edit};
 
+pub use super::translator::{Tongue, Translate};
 pub use outline::{Section, outline};
-
-/// Returns a sentence in the language of the reader; nothing if it stays as it is.
-pub type Translate = fn(&str) -> Option<String>;
-
-/// How sentences are said in the language of the reader; nothing for one that stays as it is.
-#[derive(Clone, Copy, Debug)]
-pub struct Tongue {
-    /// Of a finished text.
-    pub text: Translate,
-    /// Of a sentence with its gaps.
-    pub sentence: fn(&Sentence) -> Option<String>,
-}
 
 /// Returns the report as text. The report of a failed run has only the diagnostics.
 pub fn text(sources: &Sources, done: &Report<PostRendered>, translate: Translate) -> String {
-    text_in(sources, done, Tongue { text: translate, sentence: |_| None })
+    text_in(sources, done, Tongue::from_text(translate))
 }
 
 /// Like [`text`], but can also translate messages by their templates.
-pub fn text_in(sources: &Sources, done: &Report<PostRendered>, tongue: Tongue) -> String {
-    let mut out = Text { text: String::new(), tongue };
+pub fn text_in(sources: &Sources, done: &Report<PostRendered>, translator: Tongue) -> String {
+    let mut out = Text { text: String::new(), translator };
     done.value.iter().for_each(|done| out.push_spared(done));
     out.push_findings(sources, &done.diagnostics);
     match &done.value {
@@ -64,38 +53,12 @@ pub fn text_in(sources: &Sources, done: &Report<PostRendered>, tongue: Tongue) -
 /// Builds the text of a report in the reader's language.
 struct Text {
     text: String,
-    tongue: Tongue,
+    translator: Tongue,
 }
 
 impl Text {
-    /// Returns a sentence on one line, in the language of the reader.
-    fn said(&self, english: &str) -> String {
-        one_line((self.tongue.text)(english).as_deref().unwrap_or(english))
-    }
-
-    /// Returns the same for a sentence with gaps, which is translated by its template.
-    fn told(&self, sentence: &Sentence) -> String {
-        (self.tongue.sentence)(sentence).map_or_else(|| self.said(sentence), |text| one_line(&text))
-    }
-
-    /// Returns a sentence with these texts in its gaps, which are not translated.
-    fn filled(&self, sentence: &str, gaps: &[&str]) -> String {
-        let mut text = String::new();
-        for (index, piece) in self.said(sentence).split("{}").enumerate() {
-            text += piece;
-            text += gaps.get(index).copied().unwrap_or_default();
-        }
-        text
-    }
-
-    /// Formats the old or new value of a change. Only stand-ins such as "nothing" are translated, never user input.
-    fn value(&self, value: Option<&str>) -> String {
-        let text = shown(value);
-        if value.is_none() || text.starts_with("a text of ") { self.said(&text) } else { text }
-    }
-
-    fn push(&mut self, sentence: &str, gaps: &[&str]) {
-        self.text += &self.filled(sentence, gaps);
+    fn push(&mut self, template: &'static str, args: &[&str]) {
+        self.text += &self.translator.format(template, args);
         self.text.push('\n');
     }
 
@@ -108,7 +71,7 @@ impl Text {
     fn push_finding(&mut self, positions: &Positions<'_>, found: &Diagnostic) {
         let told = |text: &String| {
             let sentence = found.said.iter().find(|sentence| sentence.as_str() == text);
-            sentence.map_or_else(|| self.said(text), |sentence| self.told(sentence))
+            sentence.map_or_else(|| self.translator.fixed(text), |sentence| self.translator.message(sentence))
         };
         let mut lines = concise::line(positions, found, &told(&found.message));
         let more = found.notes.iter().map(|note| ("note", note)).chain(found.help.iter().map(|help| ("help", help)));
@@ -122,7 +85,10 @@ impl Text {
     fn push_spared(&mut self, done: &PostRendered) {
         for object in &done.objects {
             if let Some(left) = object.left.iter().find(|left| left.why.starts_with(LOSS)) {
-                self.push("not restarted: {}: {}", &[&label(&object.identity, &object.origin), &self.told(&left.why)]);
+                self.push(
+                    "not restarted: {}: {}",
+                    &[&label(&object.identity, &object.origin), &self.translator.message(&left.why)],
+                );
             }
         }
     }
@@ -131,31 +97,39 @@ impl Text {
         let objects = &expansion.objects;
         let label = label(&expansion.identity, &expansion.origin);
         self.push("expanded {}: {} objects: {}", &[&label, &objects.len().to_string(), &objects.join(", ")]);
-        self.push_anew(&self.said("the list"), expansion.anew);
+        self.push_anew(&self.translator.fixed("the list"), expansion.anew);
     }
 
     fn push_anew(&mut self, what: &str, reason: Option<CannotEdit>) {
         if let Some(reason) = reason {
-            self.push("written anew {}: {}; comments inside it are lost", &[what, &self.said(reason.word())]);
+            self.push(
+                "written anew {}: {}; comments inside it are lost",
+                &[what, &self.translator.fixed(reason.word())],
+            );
         }
     }
 
     fn push_object(&mut self, object: &Changed) {
         let label = label(&object.identity, &object.origin);
         for change in &object.changes {
-            let (before, after) = (self.value(change.before.as_deref()), self.value(change.after.as_deref()));
-            let why = change.why.as_ref().map(|why| self.filled(": {}", &[&self.told(why)])).unwrap_or_default();
-            let (path, cost) = (one_line(&change.path), self.said(cost(change.effect)));
+            let (before, after) =
+                (self.translator.value(change.before.as_deref()), self.translator.value(change.after.as_deref()));
+            let why = change
+                .why
+                .as_ref()
+                .map(|why| self.translator.format(": {}", &[&self.translator.message(why)]))
+                .unwrap_or_default();
+            let (path, cost) = (one_line(&change.path), self.translator.fixed(cost(change.effect)));
             let gaps = [&label, &path, &before, &after, &why, change.pass, &cost];
             self.push("changed {}: {}: {} -> {}{} ({}; {})", &gaps);
         }
         for added in &object.added {
-            let (new, cost) = (one_line(&added.identity.to_string()), self.said(cost(added.effect)));
+            let (new, cost) = (one_line(&added.identity.to_string()), self.translator.fixed(cost(added.effect)));
             self.push("added {} beside {} ({}; {})", &[&new, &label, added.pass, &cost]);
         }
         self.push_anew(&label, object.anew);
         for (why, passes) in left_alone(object) {
-            self.push("left alone {}: {} ({})", &[&label, &self.told(why), &passes]);
+            self.push("left alone {}: {} ({})", &[&label, &self.translator.message(why), &passes]);
         }
     }
 }

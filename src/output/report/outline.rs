@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::parts::{Positions, parts, reasons};
-use super::{Text, Tongue, left_alone};
+use super::{Tongue, left_alone};
 use crate::analysis::discovery::LOSS;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::Identity;
@@ -64,18 +64,17 @@ struct Skipped {
 }
 
 /// Returns one section for each object in the report, without findings. Objects that risk message loss come first.
-pub fn outline(sources: &Sources, done: &PostRendered, tongue: Tongue) -> Vec<Section> {
-    let words = Text { text: String::new(), tongue };
+pub fn outline(sources: &Sources, done: &PostRendered, translator: Tongue) -> Vec<Section> {
     let positions = Positions::of(sources, &done.found);
     let mut all = Sections::default();
     for (part, workload) in parts(&done.found) {
         let container = part.container.as_ref().map(|container| one_line(&container.name));
-        let because = reasons(&words, &positions, &part.evidence);
+        let because = reasons(translator, &positions, &part.evidence);
         let entry = Recognised { role: Some(part.role.word()), container, because };
         all.update(&workload.identity, workload.template.as_deref(), |own| own.recognised.push(entry));
     }
     for unsure in &done.found.unsure {
-        let because = reasons(&words, &positions, &unsure.evidence);
+        let because = reasons(translator, &positions, &unsure.evidence);
         let entry = Recognised { role: None, container: Some(one_line(&unsure.container)), because };
         all.update(&unsure.identity, unsure.template.as_deref(), |own| own.recognised.push(entry));
     }
@@ -86,7 +85,7 @@ pub fn outline(sources: &Sources, done: &PostRendered, tongue: Tongue) -> Vec<Se
         });
     }
     for object in &done.objects {
-        all.update(&object.identity, object.origin.template(), |own| own.record(object, &words));
+        all.update(&object.identity, object.origin.template(), |own| own.record(object, translator));
     }
     let (mut urgent, rest): (Vec<Section>, Vec<Section>) =
         all.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
@@ -116,12 +115,12 @@ impl Sections {
 }
 
 impl Section {
-    fn record(&mut self, object: &Changed, words: &Text) {
+    fn record(&mut self, object: &Changed, translator: Tongue) {
         self.changes.extend(object.changes.iter().map(|change| Change {
             path: one_line(&change.path),
-            before: change.before.as_deref().map(|value| words.value(Some(value))),
-            after: change.after.as_deref().map(|value| words.value(Some(value))),
-            why: change.why.as_ref().map(|why| words.told(why)),
+            before: change.before.as_deref().map(|value| translator.value(Some(value))),
+            after: change.after.as_deref().map(|value| translator.value(Some(value))),
+            why: change.why.as_ref().map(|why| translator.message(why)),
             pass: change.pass,
             effect: change.effect,
         }));
@@ -131,7 +130,7 @@ impl Section {
             effect: added.effect,
         }));
         self.skipped.extend(left_alone(object).into_iter().map(|(why, passes)| Skipped {
-            why: words.told(why),
+            why: translator.message(why),
             passes,
             risks_loss: why.starts_with(LOSS),
         }));

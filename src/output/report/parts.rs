@@ -2,8 +2,9 @@
 
 use serde::Serialize;
 
-use super::{ObjectEntry, Text, label_of};
+use super::{ObjectEntry, Text, Tongue, label_of};
 use crate::analysis::discovery::{Evidence, Found, Image, Part, Sign, Unsure, Workload};
+use crate::cluster::Role;
 use crate::diagnostic::source::{Lines, Position, SourceId, Sources};
 use crate::output::one_line;
 
@@ -13,15 +14,30 @@ pub(super) fn push(out: &mut Text, sources: &Sources, found: &Found) {
     for (part, workload) in parts(found) {
         let label = label_of(&workload.identity, workload.template.as_deref());
         let container = part.container.as_ref();
-        let container = container.map(|container| out.filled(", container {}", &[&one_line(&container.name)]));
-        let why = reasons(out, &positions, &part.evidence);
-        let found = format!("found {}: {{}}{{}}, because {{}}", part.role.word());
-        out.push(&found, &[&label, &container.unwrap_or_default(), &why]);
+        let container =
+            container.map(|container| out.translator.format(", container {}", &[&one_line(&container.name)]));
+        let why = reasons(out.translator, &positions, &part.evidence);
+        let container = container.unwrap_or_default();
+        match role_template(part.role) {
+            Some(template) => out.push(template, &[&label, &container, &why]),
+            None => out.push("found {}: {}{}, because {}", &[part.role.word(), &label, &container, &why]),
+        }
     }
     for unsure in &found.unsure {
         let label = label_of(&unsure.identity, unsure.template.as_deref());
-        let (container, why) = (one_line(&unsure.container), reasons(out, &positions, &unsure.evidence));
+        let (container, why) = (one_line(&unsure.container), reasons(out.translator, &positions, &unsure.evidence));
         out.push("unsure: {}, container {}: {}, but nothing tells which part it runs", &[&label, &container, &why]);
+    }
+}
+
+/// Returns the template for a role that has a Chinese name. Other roles are printed as they are.
+fn role_template(role: Role) -> Option<&'static str> {
+    match role {
+        Role::NameServer => Some("found name server: {}{}, because {}"),
+        Role::Controller => Some("found controller: {}{}, because {}"),
+        Role::Broker => Some("found broker: {}{}, because {}"),
+        Role::Proxy => Some("found proxy: {}{}, because {}"),
+        _ => None,
     }
 }
 
@@ -46,12 +62,12 @@ impl<'a> Positions<'a> {
     }
 }
 
-pub(super) fn reasons(out: &Text, positions: &Positions<'_>, evidence: &[Evidence]) -> String {
+pub(super) fn reasons(translator: Tongue, positions: &Positions<'_>, evidence: &[Evidence]) -> String {
     let reason = |sign: &Evidence| {
-        let line = positions.get(sign).map(|position| out.filled(" (line {})", &[&position.line.to_string()]));
-        out.told(&sign.text) + &line.unwrap_or_default()
+        let line = positions.get(sign).map(|position| translator.format(" (line {})", &[&position.line.to_string()]));
+        translator.message(&sign.text) + &line.unwrap_or_default()
     };
-    evidence.iter().map(reason).collect::<Vec<_>>().join(&out.filled(", {}", &[]))
+    evidence.iter().map(reason).collect::<Vec<_>>().join(&translator.format(", {}", &[]))
 }
 
 /// A discovered component, or a RocketMQ container whose role is unknown.

@@ -8,7 +8,7 @@ use clap::{ArgMatches, Command};
 
 use super::super::{Subcommand, flags, inputs, text};
 use crate::cli::emit::Session;
-use crate::cli::io;
+use crate::cli::{io, language};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "custom",
@@ -44,6 +44,6 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let printed = session.take(printed)?;
     session.hint(&printed.beside);
     io::write_stdout(&printed.text)?;
-    session.hint_on_terminal(AFTERWARDS);
+    session.hint_on_terminal(&language::lines(AFTERWARDS));
     Ok(())
 }

@@ -6,14 +6,14 @@ use crate::clients::coredns::Strategy;
 use crate::clients::coredns::merge::Job;
 use crate::clients::coredns::remarks::AFTERWARDS;
 use crate::cluster::RequestedRelease;
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::output::diff;
 use crate::pipeline;
 use clap::{Arg, ArgMatches, Command};
 
 use super::super::{Subcommand, flags, inputs, paths, text};
 use crate::cli::emit::Session;
-use crate::cli::io;
+use crate::cli::{io, language};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "merge",
@@ -50,11 +50,11 @@ fn grammar(command: Command) -> Command {
 
 fn check(matches: &ArgMatches) -> Option<Sentence> {
     let Some((_, file)) = words(matches) else {
-        return Some("a FILE is missing: name a Corefile, or - for stdin".into());
+        return Some(say!("a FILE is missing: name a Corefile, or - for stdin"));
     };
     let mut values = matches.get_many::<PathBuf>("values").into_iter().flatten();
     let both = inputs::is_stdin(&file) && values.any(|path| inputs::is_stdin(path));
-    both.then(|| "stdin can be read only once: give the values or the Corefile by a file".into())
+    both.then(|| say!("stdin can be read only once: give the values or the Corefile by a file"))
 }
 
 /// Returns the positional arguments NAME and FILE. A single argument is the file.
@@ -89,7 +89,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     io::write_stdout_as(encoding, [merged.text.as_str()])?;
     if job != Some(Job::Remove) {
-        session.hint_on_terminal(AFTERWARDS);
+        session.hint_on_terminal(&language::lines(AFTERWARDS));
     }
     Ok(())
 }

@@ -8,22 +8,35 @@ use crate::yaml::Value;
 
 const USUAL_PATH: &str = "/var/lib/rocketmq";
 
+/// Why an answer is rejected.
+pub(in crate::cli::commands) struct InvalidAnswer {
+    pub(super) message: Sentence,
+    pub(super) help: &'static str,
+}
+
+impl From<InvalidAnswer> for Diagnostics {
+    fn from(InvalidAnswer { message, help }: InvalidAnswer) -> Self {
+        // Passing the message with its template would add a `sentences` field to the JSON format of these errors.
+        Diagnostic::error(code::INVALID_VALUE, message.as_str()).help(help).into()
+    }
+}
+
 /// Parses a release name or a namespace.
-pub(super) fn name(answer: &str) -> Result<String, Diagnostics> {
+pub(super) fn name(answer: &str) -> Result<String, InvalidAnswer> {
     in_form(answer, &NAME)
 }
 
 /// Parses the answer to "May a message be lost when one machine dies?".
-pub(super) fn mode(answer: &str) -> Result<Mode, Diagnostics> {
+pub(super) fn mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
         "yes" | "y" => Ok(Mode::Standalone),
-        _ => refuse(&say!("expected no or yes, found `{}`", answer), "type one of the two words"),
+        _ => refuse(say!("expected no or yes, found `{}`", answer), "type one of the two words"),
     }
 }
 
 /// Parses all `--node` flags. The names must be unique, and there must be no nodes or at least one per broker.
-pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
+pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, InvalidAnswer> {
     let mut nodes = Vec::new();
     for answer in answers {
         let next = node(answer, &nodes)?;
@@ -42,12 +55,12 @@ pub(super) fn brokers(mode: Mode) -> usize {
 }
 
 /// Rejects a non-empty list that has fewer nodes than brokers.
-pub(super) fn enough(nodes: &[(String, String)], mode: Mode) -> Result<(), Diagnostics> {
+pub(super) fn enough(nodes: &[(String, String)], mode: Mode) -> Result<(), InvalidAnswer> {
     let (found, expected) = (nodes.len(), brokers(mode));
     if found == 0 || found >= expected {
         return Ok(());
     }
-    refuse(&say!("expected {} nodes, one for each broker, found {}", expected, found), "name the others too")
+    refuse(say!("expected {} nodes, one for each broker, found {}", expected, found), "name the others too")
 }
 
 /// Returns the error for local storage without nodes.
@@ -57,49 +70,49 @@ pub(super) fn no_nodes(mode: Mode) -> Diagnostics {
 }
 
 /// Parses `NAME=ADDRESS`, and rejects a name that is already in `known`.
-pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, String), Diagnostics> {
+pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
     let Some((node, address)) = answer.split_once('=') else {
-        return refuse(&say!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
+        return refuse(say!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
     };
     let (node, address) = (in_form(node.trim(), &NAME)?, in_form(address.trim(), &ADDRESS)?);
     if known.iter().any(|(other, _)| *other == node) {
-        return refuse(&say!("the node `{}` is given twice", node), "give each node once");
+        return refuse(say!("the node `{}` is given twice", node), "give each node once");
     }
     Ok((node, address))
 }
 
 /// Parses a registry. An empty answer selects the public registries.
-pub(in crate::cli::commands) fn registry(answer: &str) -> Result<String, Diagnostics> {
+pub(in crate::cli::commands) fn registry(answer: &str) -> Result<String, InvalidAnswer> {
     if answer.is_empty() { Ok(String::new()) } else { in_form(answer.trim_end_matches('/'), &REGISTRY) }
 }
 
 /// Parses a StorageClass name. An empty answer selects the default StorageClass.
-pub(super) fn storage_class(answer: &str) -> Result<Storage, Diagnostics> {
+pub(super) fn storage_class(answer: &str) -> Result<Storage, InvalidAnswer> {
     let class = if answer.is_empty() { String::new() } else { in_form(answer, &NAME)? };
     Ok(Storage::Claim(class))
 }
 
 /// Parses the directory of local volumes. An empty answer selects the default path.
-pub(super) fn path(answer: &str) -> Result<Storage, Diagnostics> {
+pub(super) fn path(answer: &str) -> Result<Storage, InvalidAnswer> {
     let path =
         if answer.is_empty() { USUAL_PATH.to_owned() } else { in_form(answer.trim_end_matches('/'), &ABSOLUTE_PATH)? };
     Ok(Storage::Local(path))
 }
 
 /// Parses the storage type, and returns true for `local`.
-pub(super) fn is_local(answer: &str) -> Result<bool, Diagnostics> {
+pub(super) fn is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     match answer {
         "claim" => Ok(false),
         "local" => Ok(true),
-        _ => refuse(&say!("expected claim or local, found `{}`", answer), "type one of the two words"),
+        _ => refuse(say!("expected claim or local, found `{}`", answer), "type one of the two words"),
     }
 }
 
-fn in_form(answer: &str, form: &Format) -> Result<String, Diagnostics> {
+fn in_form(answer: &str, form: &Format) -> Result<String, InvalidAnswer> {
     match (form.check)(answer) {
         Ok(()) => Ok(answer.to_owned()),
-        Err(Refusal::Plain) => refuse(&expected(answer, form), form.help),
-        Err(Refusal::Because(help)) => refuse(&expected(answer, form), help),
+        Err(Refusal::Plain) => refuse(expected(answer, form), form.help),
+        Err(Refusal::Because(help)) => refuse(expected(answer, form), help),
     }
 }
 
@@ -109,6 +122,6 @@ fn expected(answer: &str, form: &Format) -> Sentence {
     say!("expected {}, found `{}`", form.expected, shown)
 }
 
-fn refuse<T>(message: &str, help: &str) -> Result<T, Diagnostics> {
-    Err(Diagnostic::error(code::INVALID_VALUE, message).help(help).into())
+fn refuse<T>(message: Sentence, help: &'static str) -> Result<T, InvalidAnswer> {
+    Err(InvalidAnswer { message, help })
 }

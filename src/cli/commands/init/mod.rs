@@ -6,7 +6,7 @@ mod question;
 use std::path::PathBuf;
 
 use crate::cluster::RequestedRelease;
-use crate::diagnostic::{Diagnostics, Sentence};
+use crate::diagnostic::{Diagnostics, Sentence, say};
 use crate::i18n::Language;
 use crate::pipeline;
 use crate::render::shell_word;
@@ -17,6 +17,7 @@ use super::flags::{choice, option, repeated, switch};
 use super::{Subcommand, inputs, paths, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::io;
+use answer::InvalidAnswer;
 use question::{Dialogue, Terminal};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
@@ -59,9 +60,9 @@ fn grammar(command: Command) -> Command {
 
 fn check(matches: &ArgMatches) -> Option<Sentence> {
     match (text(matches, "storage"), text(matches, "storage-class"), text(matches, "path")) {
-        (_, Some(_), Some(_)) => Some("`--storage-class` belongs to claims, `--path` to local storage".into()),
-        (Some("local"), Some(_), _) => Some("`--storage-class` has no effect on `--storage local`".into()),
-        (Some("claim"), _, Some(_)) => Some("`--path` has no effect on `--storage claim`".into()),
+        (_, Some(_), Some(_)) => Some(say!("`--storage-class` belongs to claims, `--path` to local storage")),
+        (Some("local"), Some(_), _) => Some(say!("`--storage-class` has no effect on `--storage local`")),
+        (Some("claim"), _, Some(_)) => Some(say!("`--path` has no effect on `--storage claim`")),
         _ => None,
     }
 }
@@ -79,8 +80,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     prove(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
-    let (shown, program) = (path.display(), &session.caller.program);
-    session.hint_on_terminal(&format!("{shown} is written; next: {program} {}\n", starter.render()));
+    let next = format!("{} {}", session.caller.program, starter.render());
+    session.hint_message_on_terminal(&say!("{} is written; next: {}", path.display(), next));
     Ok(())
 }
 
@@ -139,7 +140,7 @@ fn starter(
     Ok(Starter { language, name, namespace, file, mode, nodes, registry, storage, external, schema })
 }
 
-fn given_storage(matches: &ArgMatches) -> Result<Option<Storage>, Diagnostics> {
+fn given_storage(matches: &ArgMatches) -> Result<Option<Storage>, InvalidAnswer> {
     match (text(matches, "storage"), text(matches, "storage-class"), text(matches, "path")) {
         (Some("local"), _, path) | (_, _, path @ Some(_)) => answer::path(path.unwrap_or_default()).map(Some),
         (Some(_), class, _) | (_, class @ Some(_), _) => answer::storage_class(class.unwrap_or_default()).map(Some),

@@ -1,53 +1,65 @@
-//! The questions of `rmq init`: each answer is checked at once, and asked for again with the reason.
+//! The interactive prompts of `rmq init`. An invalid answer is explained, and the prompt is repeated.
 
-use crate::diagnostic::{Diagnostic, Diagnostics, code};
+use crate::diagnostic::{Diagnostic, Diagnostics, Sentence, code, say};
 use crate::values::{Mode, Storage};
 
-use super::answer;
+use super::answer::{self, InvalidAnswer};
 use crate::cli::{io, language};
 
-/// Someone who can be asked.
+/// The user's terminal, or a script of answers in tests.
 pub(super) trait Dialogue {
-    /// Shows a text.
-    fn say(&mut self, text: &str);
-    /// Returns the next line, without blanks around it; nothing when there is none.
-    fn hear(&mut self) -> Result<Option<String>, Diagnostics>;
+    /// Translates a message; `None` keeps the English text.
+    fn translate(&self, message: &Sentence) -> Option<String>;
+    fn print(&mut self, text: &str);
+    /// Reads one trimmed line; `None` at the end of the input.
+    fn read_line(&mut self) -> Result<Option<String>, Diagnostics>;
+
+    /// Prints a translated message between two pieces of layout, which are not translated.
+    fn print_message(&mut self, before: &str, message: &Sentence, after: &str) {
+        let text = self.translate(message).unwrap_or_else(|| message.to_string());
+        self.print(&[before, &text, after].concat());
+    }
 }
 
-/// The person at the terminal: questions on stderr, answers on stdin.
+/// Prompts on stderr, and reads the answers from stdin.
 pub(super) struct Terminal;
 
 impl Dialogue for Terminal {
-    fn say(&mut self, text: &str) {
-        io::write_stderr(&language::lines(text));
+    fn translate(&self, message: &Sentence) -> Option<String> {
+        language::try_message(message)
     }
 
-    fn hear(&mut self) -> Result<Option<String>, Diagnostics> {
+    fn print(&mut self, text: &str) {
+        io::write_stderr(text);
+    }
+
+    fn read_line(&mut self) -> Result<Option<String>, Diagnostics> {
         io::read_answer()
     }
 }
 
-/// Asks what a loss may cost: that decides the mode.
-pub(super) fn mode(person: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
-    person.say(
-        "\nMay a message be lost when one machine dies?\n  \
-         no   three brokers hold each message, and another one takes over within seconds\n  \
-         yes  one broker holds it: cheaper, but its messages wait while it is down\n",
-    );
-    ask(person, "no or yes [no]: ", answer::mode)
+/// Asks whether message loss is acceptable, which decides the mode.
+pub(super) fn mode(dialogue: &mut dyn Dialogue) -> Result<Mode, Diagnostics> {
+    let no = say!("three brokers hold each message, and another one takes over within seconds");
+    let yes = say!("one broker holds it: cheaper, but its messages wait while it is down");
+    dialogue.print_message("\n", &say!("May a message be lost when one machine dies?"), "\n");
+    dialogue.print_message("  no   ", &no, "\n");
+    dialogue.print_message("  yes  ", &yes, "\n");
+    ask(dialogue, "", &say!("no or yes [no]:"), answer::mode)
 }
 
-/// Asks for the nodes, one line each.
-pub(super) fn nodes(person: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
-    person.say(&format!(
-        "\nWill clients outside of the Kubernetes cluster connect? If not, press Enter.\n\
-         If so, name a node for each of the {} brokers, and the address at which clients reach it: NAME=ADDRESS.\n",
+/// Asks for the nodes, one per line, until the user enters an empty line.
+pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
+    let question = say!("Will clients outside of the Kubernetes cluster connect? If not, press Enter.");
+    let instruction = say!(
+        "If so, name a node for each of the {} brokers, and the address at which clients reach it: NAME=ADDRESS.",
         answer::brokers(mode)
-    ));
+    );
+    dialogue.print_message("\n", &question, "\n");
+    dialogue.print_message("", &instruction, "\n");
     let mut nodes = Vec::new();
     loop {
-        let question = format!("node {}: ", nodes.len() + 1);
-        let next = ask(person, &question, |line| match line {
+        let next = ask(dialogue, "", &say!("node {}:", nodes.len() + 1), |line| match line {
             "" => answer::enough(&nodes, mode).map(|()| None),
             line => answer::node(line, &nodes).map(Some),
         })?;
@@ -58,45 +70,47 @@ pub(super) fn nodes(person: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(String
     }
 }
 
-pub(super) fn registry(person: &mut dyn Dialogue) -> Result<String, Diagnostics> {
-    ask(person, "\nRegistry that every image is pulled from, empty for Docker Hub: ", answer::registry)
+pub(super) fn registry(dialogue: &mut dyn Dialogue) -> Result<String, Diagnostics> {
+    ask(dialogue, "\n", &say!("Registry that every image is pulled from, empty for Docker Hub:"), answer::registry)
 }
 
-/// Asks for the storage; folders are offered only on nodes that have a name.
-pub(super) fn storage(person: &mut dyn Dialogue, has_nodes: bool) -> Result<Storage, Diagnostics> {
-    let question = "\nStorage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]: ";
+/// Asks for the storage. Local storage is offered only if the user has named nodes.
+pub(super) fn storage(dialogue: &mut dyn Dialogue, has_nodes: bool) -> Result<Storage, Diagnostics> {
+    let prompt =
+        say!("Storage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]:");
     let is_local = |line: &str| answer::is_local(if line.is_empty() { "local" } else { line });
-    if has_nodes && ask(person, question, is_local)? {
-        return ask(person, "Folder on every node [/var/lib/rocketmq]: ", answer::path);
+    if has_nodes && ask(dialogue, "\n", &prompt, is_local)? {
+        return ask(dialogue, "", &say!("Folder on every node [/var/lib/rocketmq]:"), answer::path);
     }
-    ask(person, "\nStorage class, empty for the default of the cluster: ", answer::storage_class)
+    ask(dialogue, "\n", &say!("Storage class, empty for the default of the cluster:"), answer::storage_class)
 }
 
+/// Prompts until `parse` accepts an answer. `before` is printed before each prompt.
 fn ask<T>(
-    person: &mut dyn Dialogue,
-    question: &str,
-    read: impl Fn(&str) -> Result<T, Diagnostics>,
+    dialogue: &mut dyn Dialogue,
+    before: &str,
+    prompt: &Sentence,
+    parse: impl Fn(&str) -> Result<T, InvalidAnswer>,
 ) -> Result<T, Diagnostics> {
+    // A Chinese prompt ends in a full-width colon, which needs no space after it.
+    let prompt = dialogue.translate(prompt).unwrap_or_else(|| format!("{prompt} "));
     loop {
-        person.say(question);
-        let Some(line) = person.hear()? else {
-            person.say("\n");
-            return Err(no_answer());
+        dialogue.print(&[before, &prompt].concat());
+        let Some(line) = dialogue.read_line()? else {
+            dialogue.print("\n");
+            return Err(unexpected_end());
         };
-        match read(&line) {
+        match parse(&line) {
             Ok(value) => return Ok(value),
-            Err(found) => found.iter().for_each(|found| explain(person, found)),
+            Err(InvalidAnswer { message, help }) => {
+                dialogue.print_message("  ", &message, "");
+                dialogue.print_message("", &say!("; {}", help), "\n");
+            }
         }
     }
 }
 
-fn explain(person: &mut dyn Dialogue, found: &Diagnostic) {
-    person.say(&format!("  {}", found.message));
-    found.help.iter().for_each(|help| person.say(&format!("; {help}")));
-    person.say("\n");
-}
-
-fn no_answer() -> Diagnostics {
-    let found = Diagnostic::error(code::INVALID_VALUE, "the answers end before the questions do; nothing is written");
-    found.help("answer every question, or give the flags `--mode`, `--node`, `--registry` and `--storage`").into()
+fn unexpected_end() -> Diagnostics {
+    let error = Diagnostic::error(code::INVALID_VALUE, "the answers end before the questions do; nothing is written");
+    error.help("answer every question, or give the flags `--mode`, `--node`, `--registry` and `--storage`").into()
 }

@@ -11,11 +11,15 @@ struct Script {
 }
 
 impl Dialogue for Script {
-    fn say(&mut self, text: &str) {
+    fn translate(&self, _: &Sentence) -> Option<String> {
+        None
+    }
+
+    fn print(&mut self, text: &str) {
         self.heard.push_str(text);
     }
 
-    fn hear(&mut self) -> Result<Option<String>, Diagnostics> {
+    fn read_line(&mut self) -> Result<Option<String>, Diagnostics> {
         Ok(self.answers.pop_front().map(str::to_owned))
     }
 }

@@ -152,10 +152,10 @@ fn summary(all: &Linted, skipped: &Skipped, counts: &Counts<'_>) -> Vec<String> 
     let mut seen = BTreeSet::new();
     let unseen = all.unseen_said.iter().filter(|what| seen.insert(what.as_str()));
     let mut lines: Vec<String> =
-        unseen.map(|what| language::sentence(&say!("Config keys are not checked in {}.", what))).collect();
+        unseen.map(|what| language::message(&say!("Config keys are not checked in {}.", what))).collect();
     lines.extend(skipped.lines(io::language()));
     lines.push(if all.seen == 0 && counts.findings.is_empty() {
-        language::sentence(&say!("No RocketMQ found in these files, so nothing was checked."))
+        language::message(&say!("No RocketMQ found in these files, so nothing was checked."))
     } else {
         counts.line(io::language())
     });

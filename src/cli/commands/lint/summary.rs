@@ -86,7 +86,7 @@ impl Skipped {
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&Reason, &Vec<String>)| {
             let named: Vec<&str> = paths.iter().take(MAX_NAMED).map(String::as_str).collect();
-            let (named, rest) = (named.join(language.pick(", ", "、")), paths.len().saturating_sub(MAX_NAMED));
+            let (named, rest) = (named.join(Said(", ", "、").text(language)), paths.len().saturating_sub(MAX_NAMED));
             let frame = match rest {
                 0 => Said("Skipped ({}): {}", "已跳过（{}）：{}"),
                 _ => Said("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
@@ -129,12 +129,12 @@ impl Counts<'_> {
         }
         let locations = self.findings.iter().count();
         if locations == 0 {
-            parts.push(language.pick("no findings", "未发现问题").to_owned());
+            parts.push(Said("no findings", "未发现问题").text(language).to_owned());
         } else if locations > groups.len() {
             parts.push(Said("at {} locations", "共 {} 处").with(language, &[&locations.to_string()]));
         }
         parts.extend((self.ignored > 0).then(|| count(self.ignored, Said("{} ignored", "已忽略 {} 处"), "{} ignored")));
-        let comma = language.pick(", ", "，");
+        let comma = Said(", ", "，").text(language);
         Said("{}: {}.", "{}：{}。").with(language, &[&files.join(comma), &parts.join(comma)])
     }
 }

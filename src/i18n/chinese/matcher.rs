@@ -1,0 +1,54 @@
+//! Translates text that is already formatted, by matching it against the templates of the catalogue.
+//!
+//! The matcher has to guess where the arguments are. Use it only for text that this crate does not format: clap's
+//! output, and strings from library users. All other code passes a `Sentence`.
+
+use super::{TABLES, entries, substitute};
+
+/// Limits the nesting of messages in arguments, so that user input cannot overflow the stack.
+const MAX_DEPTH: usize = 4;
+
+/// Translates formatted English text; `None` if no template matches it.
+///
+/// Prefer [`super::said_in_chinese`] if you have the message with its template.
+pub fn sentence(english: &str) -> Option<String> {
+    // The post-render report joins the notes about a config file as "line 1: …, line 2: …".
+    let notes = english.split(", line ").enumerate().map(|(index, note)| match index {
+        0 => translate(&TABLES, note, MAX_DEPTH),
+        _ => translate(&TABLES, &format!("line {note}"), MAX_DEPTH),
+    });
+    notes.collect::<Option<Vec<_>>>().map(|notes| notes.join("，")).or_else(|| translate(&TABLES, english, MAX_DEPTH))
+}
+
+/// Translates the text that clap generates in one line of help or of a usage error.
+#[cfg(feature = "cli")]
+pub(crate) fn translate_clap(english: &str) -> Option<String> {
+    translate(&[super::CLAP], english, MAX_DEPTH)
+}
+
+fn translate(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
+    let depth = depth.checked_sub(1)?;
+    // If several templates match, the longest is the most specific.
+    let matches = tables
+        .iter()
+        .copied()
+        .flat_map(entries)
+        .filter_map(|(template, chinese)| Some((template.len(), chinese, match_args(template, english)?)));
+    let (_, chinese, args) = matches.max_by_key(|(length, ..)| *length)?;
+    Some(substitute(chinese, &args, |arg| translate(tables, arg, depth)))
+}
+
+/// Returns the text at each placeholder, if `text` matches the template.
+fn match_args<'a>(template: &str, text: &'a str) -> Option<Vec<&'a str>> {
+    let mut pieces = template.split("{}");
+    let mut rest = text.strip_prefix(pieces.next()?)?;
+    let mut args = Vec::new();
+    let mut pieces = pieces.peekable();
+    while let Some(piece) = pieces.next() {
+        let is_last = pieces.peek().is_none();
+        let (arg, after) = if is_last { (rest.strip_suffix(piece)?, "") } else { rest.split_once(piece)? };
+        args.push(arg);
+        rest = after;
+    }
+    rest.is_empty().then_some(args)
+}

@@ -1,0 +1,71 @@
+//! Translates the text of reports and tables, without making them depend on the catalogue.
+
+use super::one_line;
+use crate::diagnostic::Sentence;
+#[cfg(feature = "chinese")]
+use crate::i18n::{Language, chinese};
+
+/// Translates a text into the reader's language; `None` keeps the English text.
+pub type Translate = fn(&str) -> Option<String>;
+
+/// The functions that translate a report or a table. Each returns `None` to keep the English text.
+#[derive(Clone, Copy, Debug)]
+pub struct Tongue {
+    /// Translates a fixed text, or a template whose `{}` placeholders it must keep.
+    ///
+    /// It also gets the English text of each message for which `sentence` returns `None`.
+    pub text: Translate,
+    /// Translates a message by its template.
+    pub sentence: fn(&Sentence) -> Option<String>,
+}
+
+impl Tongue {
+    /// Returns the translator that uses the catalogue of a language.
+    #[cfg(feature = "chinese")]
+    pub fn new(language: Language) -> Self {
+        match language {
+            Language::English => Self::from_text(|_| None),
+            Language::Chinese => Self {
+                text: |english| chinese::lookup(english).map(str::to_owned),
+                sentence: chinese::translate_or_match,
+            },
+        }
+    }
+
+    /// Returns a translator that passes every message to `text` as formatted English.
+    pub(super) fn from_text(text: Translate) -> Self {
+        Self { text, sentence: |_| None }
+    }
+
+    /// Translates a fixed text, and escapes it for a terminal or a shell comment.
+    pub(super) fn fixed(self, english: &str) -> String {
+        one_line((self.text)(english).as_deref().unwrap_or(english))
+    }
+
+    /// Translates a message, and escapes it for a terminal or a shell comment.
+    pub(super) fn message(self, message: &Sentence) -> String {
+        (self.sentence)(message).map_or_else(|| self.fixed(message), |text| one_line(&text))
+    }
+
+    /// Translates a template, and inserts its arguments verbatim.
+    ///
+    /// Use it for unquoted user input. In a message, an argument that equals a catalogue entry would be translated.
+    pub(super) fn format(self, template: &'static str, args: &[&str]) -> String {
+        let mut text = String::new();
+        for (index, piece) in self.fixed(template).split("{}").enumerate() {
+            text += piece;
+            text += args.get(index).copied().unwrap_or_default();
+        }
+        text
+    }
+
+    /// Formats the old or new value of a change. Only stand-ins such as "nothing" are translated, never user input.
+    pub(super) fn value(self, value: Option<&str>) -> String {
+        let Some(value) = value else { return self.fixed("nothing") };
+        // `Planned` has this stand-in for a multi-line value as a plain string.
+        match value.strip_prefix("a text of ").and_then(|rest| rest.strip_suffix(" lines")) {
+            Some(count) => self.format("a text of {} lines", &[&one_line(count)]),
+            None => one_line(value),
+        }
+    }
+}
