@@ -21,7 +21,7 @@ macro_rules! words {
 
             /// Returns the variant with this string form.
             pub fn parse(word: &str) -> Option<Self> {
-                Self::ALL.iter().copied().find(|one| one.word() == word)
+                Self::ALL.iter().copied().find(|variant| variant.word() == word)
             }
         })+
     };

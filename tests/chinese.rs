@@ -1,8 +1,8 @@
 //! Checks that the Chinese catalogue covers every message template, all help pages, and all prompts and tables.
 
 #![cfg(feature = "cli")]
-#![expect(clippy::disallowed_methods, reason = "an integration test is an edge")]
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::disallowed_methods, reason = "integration tests use files and processes")]
+#![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
 mod known;
 
@@ -20,36 +20,36 @@ use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::i18n::chinese::{meaning, said_in_chinese, sentence};
 
 /// Returns the template of every `say!` call in the Rust files under a directory.
-fn templates(folder: &Path) -> Vec<String> {
-    let mut found = Vec::new();
-    for entry in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+fn templates(directory: &Path) -> Vec<String> {
+    let mut collected = Vec::new();
+    for entry in std::fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()) {
         if entry.is_dir() {
-            found.extend(templates(&entry));
+            collected.extend(templates(&entry));
         } else if entry.extension().is_some_and(|end| end == "rs") {
             let code = std::fs::read_to_string(&entry).unwrap();
             let calls = code.split("say!(").skip(1).filter_map(|call| call.trim_start().strip_prefix('"'));
-            found.extend(calls.map(literal));
+            collected.extend(calls.map(literal));
         }
     }
-    found
+    collected
 }
 
 /// Parses a string literal. `code` starts after the opening quote.
 fn literal(code: &str) -> String {
-    let (mut text, mut letters) = (String::new(), code.chars());
-    while let Some(letter) = letters.next().filter(|letter| *letter != '"') {
-        let escaped = if letter == '\\' { letters.next() } else { None };
+    let (mut text, mut chars) = (String::new(), code.chars());
+    while let Some(ch) = chars.next().filter(|ch| *ch != '"') {
+        let escaped = if ch == '\\' { chars.next() } else { None };
         match escaped {
             // A line continuation skips the indentation of the next line.
-            Some('\n') => letters = letters.as_str().trim_start().chars(),
-            _ => text.push(escaped.unwrap_or(letter)),
+            Some('\n') => chars = chars.as_str().trim_start().chars(),
+            _ => text.push(escaped.unwrap_or(ch)),
         }
     }
     text
 }
 
 #[test]
-fn every_sentence_with_gaps_is_known_in_chinese() {
+fn every_template_is_in_the_catalogue() {
     let all = templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
     let unknown: Vec<&String> = all.iter().filter(|text| said_in_chinese(&text.as_str().into()).is_none()).collect();
     assert!(all.len() > 300 && unknown.is_empty(), "add them to sentences.txt:\n{unknown:#?}");
@@ -63,20 +63,20 @@ fn every_code_is_explained_in_chinese() {
 }
 
 /// Runs `rmq` in a locale, and returns its stdout followed by its stderr.
-fn printed(words: &[&str], language: &str) -> String {
-    let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(words).env("LC_ALL", language).output().unwrap();
+fn run_rmq(args: &[&str], language: &str) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).env("LC_ALL", language).output().unwrap();
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
 }
 
 /// Returns the help pages of a command and of all its subcommands.
-fn pages(words: &[&str], language: &str) -> String {
-    let page = |language| printed(&[words, &["--help"]].concat(), language);
+fn pages(args: &[&str], language: &str) -> String {
+    let page = |language| run_rmq(&[args, &["--help"]].concat(), language);
     let english = page("C");
     let commands = english.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
     let names =
         commands.into_iter().flat_map(|(lines, _)| lines.lines()).filter_map(|line| line.split_whitespace().next());
     let inner: String =
-        names.filter(|name| *name != "help").map(|name| pages(&[words, &[name]].concat(), language)).collect();
+        names.filter(|name| *name != "help").map(|name| pages(&[args, &[name]].concat(), language)).collect();
     page(language) + &inner
 }
 
@@ -94,8 +94,8 @@ fn help_is_translated() {
 }
 
 #[test]
-fn help_and_mistakes_are_known_in_chinese() {
-    let mistakes: [&[&str]; 12] = [
+fn help_and_usage_errors_are_in_the_catalogue() {
+    let usage_errors: [&[&str]; 12] = [
         &["rendr"],
         &["render", "--onyl", "x"],
         &["render", "-o", "xml"],
@@ -109,12 +109,12 @@ fn help_and_mistakes_are_known_in_chinese() {
         &["coredns", "zone", "--port", "0"],
         &["coredns", "zone", "--port", "a"],
     ];
-    let text: String = mistakes.map(|words| printed(words, "C")).into_iter().chain([pages(&[], "C")]).collect();
+    let text: String = usage_errors.map(|args| run_rmq(args, "C")).into_iter().chain([pages(&[], "C")]).collect();
     // The last column of a line is prose. A line without columns may be a command.
-    let said = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
-    let is_typed =
+    let texts = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
+    let is_command =
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
-    let mut unknown: Vec<&str> = said.filter(|text| !is_known(text) && !is_typed(text)).collect();
+    let mut unknown: Vec<&str> = texts.filter(|text| !is_known(text) && !is_command(text)).collect();
     unknown.sort_unstable();
     unknown.dedup();
     assert!(text.len() > 20_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
@@ -122,21 +122,21 @@ fn help_and_mistakes_are_known_in_chinese() {
 
 /// Runs `rmq` on a pseudo-terminal and returns its stderr. Each prompt is answered with `?` first, then with Enter.
 #[cfg(target_os = "linux")]
-fn told(call: &str, language: &str) -> String {
+fn run_on_terminal(call: &str, language: &str) -> String {
     let call = format!("'{}' {call} > /dev/null", env!("CARGO_BIN_EXE_rmq"));
     let mut terminal = Command::new("script");
     terminal.args(["-qec", &call, "/dev/null"]).env("LC_ALL", language).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut terminal = terminal.spawn().unwrap();
-    let (mut person, mut screen) = (terminal.stdin.take().unwrap(), BufReader::new(terminal.stdout.take().unwrap()));
+    let (mut keyboard, mut screen) = (terminal.stdin.take().unwrap(), BufReader::new(terminal.stdout.take().unwrap()));
     let mut text = String::new();
-    while let Some(part) = screen.fill_buf().ok().filter(|part| !part.is_empty()) {
-        text += &String::from_utf8_lossy(part);
-        let length = part.len();
+    while let Some(chunk) = screen.fill_buf().ok().filter(|chunk| !chunk.is_empty()) {
+        text += &String::from_utf8_lossy(chunk);
+        let length = chunk.len();
         screen.consume(length);
         let line = text.rsplit('\n').next().unwrap_or_default();
         if line.ends_with(": ") && !line.starts_with(' ') {
             let answer = if text.matches(line).count() == 1 { "?\n" } else { "\n" };
-            person.write_all(answer.as_bytes()).unwrap();
+            keyboard.write_all(answer.as_bytes()).unwrap();
         }
     }
     terminal.wait().unwrap();
@@ -145,28 +145,29 @@ fn told(call: &str, language: &str) -> String {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn questions_and_hints_are_known_in_chinese() {
-    let folder = env!("CARGO_TARGET_TMPDIR");
+fn prompts_and_hints_are_in_the_catalogue() {
+    let directory = env!("CARGO_TARGET_TMPDIR");
     let calls = [
-        &format!("init '{folder}/values.yaml' --force"),
-        &format!("init '{folder}/values.yaml' --force --node a=10.0.0.1 --node b=10.0.0.2 --node c=10.0.0.3"),
+        &format!("init '{directory}/values.yaml' --force"),
+        &format!("init '{directory}/values.yaml' --force --node a=10.0.0.1 --node b=10.0.0.2 --node c=10.0.0.3"),
         "images",
         "lint charts/rocketmq/Chart.yaml",
     ];
-    let written = told(&format!("render --output-dir '{folder}/manifests'"), "C");
-    let text = calls.map(|call| told(call, "C")).concat() + AFTERWARDS + written.lines().next().unwrap_or_default();
-    let is_typed = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
+    let written = run_on_terminal(&format!("render --output-dir '{directory}/manifests'"), "C");
+    let text =
+        calls.map(|call| run_on_terminal(call, "C")).concat() + AFTERWARDS + written.lines().next().unwrap_or_default();
+    let is_command = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
     // The error and the help for an invalid answer share a line.
-    let is_said = |text: &str| is_known(text) || text.split("; ").all(is_known);
-    let said = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
-    let unknown: Vec<&str> = said.filter(|text| !is_typed(text) && !is_said(text)).collect();
+    let is_translatable = |text: &str| is_known(text) || text.split("; ").all(is_known);
+    let texts = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
+    let unknown: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
     assert!(text.lines().count() > 40 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
 }
 
 #[test]
 #[cfg(target_os = "linux")]
 fn next_steps_are_in_chinese() {
-    let text = told("render", "zh_CN.UTF-8");
+    let text = run_on_terminal("render", "zh_CN.UTF-8");
     assert!(text.contains("部署之前也要先等它们就绪：\r\n   rmq render | kubectl apply"), "{text}");
 }
 
@@ -174,14 +175,14 @@ fn next_steps_are_in_chinese() {
 fn addresses_are_explained_in_chinese() {
     let calls: [&[&str]; 3] =
         [&["--set", "mode=dledger"], &["-f", "examples/host-network.yaml"], &["-f", "examples/proxies.yaml"]];
-    let text = calls.map(|words| printed(&[&["addresses"], words].concat(), "C")).concat();
+    let text = calls.map(|args| run_rmq(&[&["addresses"], args].concat(), "C")).concat();
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with(' '));
     // Check the prose lines, and the last two columns of the tables.
-    let said = lines.flat_map(|line| {
+    let texts = lines.flat_map(|line| {
         let columns = line.rsplit("  ").filter(|cell| !cell.is_empty()).map(str::trim);
         if line.ends_with([':', '.']) { vec![line] } else { columns.take(2).collect() }
     });
-    let unknown: Vec<&str> = said.filter(|text| *text != "Prometheus" && !is_known(text)).collect();
+    let unknown: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_known(text)).collect();
     assert!(text.len() > 5_000 && unknown.is_empty(), "add them to program.txt:\n{}", unknown.join("\n"));
 }
 
@@ -189,7 +190,7 @@ fn addresses_are_explained_in_chinese() {
 fn comments_and_tables_are_in_chinese() {
     let names = "external.type=nodePort,external.advertise=name";
     let nodes = "nodes=[{\"name\":\"a\",\"address\":\"10.0.0.1\"}]";
-    let of_names = ["--set", names, "--set-json", nodes, "--set", "broker.replicas=1,mode=standalone"];
+    let advertise_names = ["--set", names, "--set-json", nodes, "--set", "broker.replicas=1,mode=standalone"];
     let calls: [(&[&str], &[&str]); 7] = [
         (
             &["coredns", "hosts"],
@@ -208,24 +209,24 @@ fn comments_and_tables_are_in_chinese() {
         (&["images"], &["  引用方式  使用者\n", "  标签      "]),
         (&["schema"], &["Kubernetes 上的 RocketMQ 集群。"]),
     ];
-    for (words, wanted) in calls {
-        let values: &[&str] = if words == ["schema"] { &[] } else { &of_names };
-        let text = printed(&[words, values].concat(), "zh_CN.UTF-8");
-        assert!(wanted.iter().all(|wanted| text.contains(wanted)), "{words:?}: {text}");
+    for (args, expected) in calls {
+        let values: &[&str] = if args == ["schema"] { &[] } else { &advertise_names };
+        let text = run_rmq(&[args, values].concat(), "zh_CN.UTF-8");
+        assert!(expected.iter().all(|expected| text.contains(expected)), "{args:?}: {text}");
     }
 }
 
 #[test]
 fn the_locale_chooses_the_language() {
     assert_eq!(
-        printed(&["rendr"], "zh_CN.UTF-8"),
+        run_rmq(&["rendr"], "zh_CN.UTF-8"),
         "错误：没有 `rendr` 这个命令\n\n  提示：有相近的命令 `render`\n\n用法：rmq [OPTIONS] <COMMAND>\n\n加上 `--help` 可查看帮助。\n"
     );
-    assert!(printed(&["render", "--help"], "zh_CN.UTF-8").contains("\n  -n, --namespace <NAMESPACE>       集群所在"));
+    assert!(run_rmq(&["render", "--help"], "zh_CN.UTF-8").contains("\n  -n, --namespace <NAMESPACE>       集群所在"));
 }
 
 #[test]
-fn gaps_keep_what_the_code_puts_there() {
+fn the_matcher_keeps_arguments_unchanged() {
     for (english, chinese) in [
         ("`broker.replicas` is a string, but an integer is expected", "`broker.replicas` 是字符串，应为整数"),
         ("cannot read `a {b} is c`: there is no such file", "无法读取 `a {b} is c`：没有这个文件"),

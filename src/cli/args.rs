@@ -36,21 +36,21 @@ Examples:
   {program} render -f values.yaml -n mq | kubectl apply --server-side -f -
 
 Exit codes: 0 success, possibly with warnings; 1 `lint`, `survives` or `plan` found a problem; 2 failure, with nothing on stdout.",
-    grammar: |command| command.version(env!("CARGO_PKG_VERSION")).args(shared()),
-    below: commands::ALL,
-    ..Subcommand::PLAIN
+    define: |command| command.version(env!("CARGO_PKG_VERSION")).args(global_args()),
+    subcommands: commands::ALL,
+    ..Subcommand::EMPTY
 };
 
 /// Runs a command line and returns its exit code. The first argument is the program name.
-pub fn run(words: &[OsString], caller: Caller) -> u8 {
-    if let [_, word, typed @ ..] = words
-        && word == commands::complete::NAME
+pub fn run(args: &[OsString], caller: Caller) -> u8 {
+    if let [_, arg, rest @ ..] = args
+        && arg == commands::complete::NAME
     {
-        return exit_code(io::write_stdout(&commands::complete::answer(root(&caller.program), typed)));
+        return exit_code(io::write_stdout(&commands::complete::completions(root(&caller.program), rest)));
     }
-    match parse(&caller.program, words) {
+    match parse(&caller.program, args) {
         Ok((command, matches)) => execute(caller, command, &matches),
-        Err(error) => explain(error),
+        Err(error) => print_clap_error(error),
     }
 }
 
@@ -60,48 +60,51 @@ pub(crate) fn root(program: &str) -> Command {
 }
 
 /// Builds the clap definition of a command. `invocation` is the full command name, and `program` that of its parent.
-fn build(command: &Subcommand, program: &str, typed: &str) -> Command {
-    let is_group = !command.below.is_empty();
-    (command.grammar)(Command::new(command.name))
-        .bin_name(typed)
+fn build(command: &Subcommand, program: &str, invocation: &str) -> Command {
+    let is_group = !command.subcommands.is_empty();
+    (command.define)(Command::new(command.name))
+        .bin_name(invocation)
         .about(command.about)
         .after_help(examples(command.examples, program))
         .subcommand_required(is_group)
         .arg_required_else_help(is_group)
-        .subcommands(command.below.iter().map(|inner| build(inner, typed, &format!("{typed} {}", inner.name))))
+        .subcommands(
+            command.subcommands.iter().map(|inner| build(inner, invocation, &format!("{invocation} {}", inner.name))),
+        )
 }
 
 /// Fills the program name into the examples of a help page.
 ///
 /// Examples with `{file}` need the program on the PATH. Helm plugins are not on the PATH, so they omit these examples.
 fn examples(examples: &str, program: &str) -> String {
-    let is_typed = |line: &&str| !(line.contains("{file}") && program.starts_with("helm "));
-    let examples = examples.split('\n').filter(is_typed).collect::<Vec<_>>().join("\n");
+    let is_usable = |line: &&str| !(line.contains("{file}") && program.starts_with("helm "));
+    let examples = examples.split('\n').filter(is_usable).collect::<Vec<_>>().join("\n");
     let examples = examples.replace("{file}", &program.replace(' ', "-")).replace("{program}", program);
-    match io::sealed() {
-        Some(sealed) => format!("{}\n\n{}", examples.replace("-f values.yaml", "-f - < values.yaml"), sealed.note),
+    match io::no_file_access() {
+        Some(host) => format!("{}\n\n{}", examples.replace("-f values.yaml", "-f - < values.yaml"), host.note),
         None => examples,
     }
 }
 
-fn parse(program: &str, mut words: &[OsString]) -> Parsed {
-    let (mut command, mut program, mut typed) = (&ROOT, program.to_owned(), program.to_owned());
-    while let [_, word, ..] = words
-        && let Some(inner) = word.to_str().and_then(|word| command.find(word))
+fn parse(program: &str, mut args: &[OsString]) -> Parsed {
+    let (mut command, mut program, mut invocation) = (&ROOT, program.to_owned(), program.to_owned());
+    while let [_, arg, ..] = args
+        && let Some(inner) = arg.to_str().and_then(|arg| command.find(arg))
     {
-        program.clone_from(&typed);
-        typed = format!("{typed} {}", inner.name);
-        (command, words) = (inner, &words[1..]);
+        program.clone_from(&invocation);
+        invocation = format!("{invocation} {}", inner.name);
+        (command, args) = (inner, &args[1..]);
     }
-    let mut grammar = build(command, &program, &typed);
+    let mut definition = build(command, &program, &invocation);
     if command.name != ROOT.name {
-        grammar = grammar.args(shared());
+        definition = definition.args(global_args());
     }
-    let mut grammar = language::command(grammar);
-    let mut matches = grammar.try_get_matches_from_mut(words)?;
+    let mut definition = language::command(definition);
+    let mut matches = definition.try_get_matches_from_mut(args)?;
     // If a flag precedes the subcommand name, the loop above stops early and clap resolves the subcommand.
     while let Some((name, inner)) = matches.remove_subcommand() {
-        let missing = || grammar.error(ErrorKind::MissingSubcommand, language::message(&say!("a command is missing")));
+        let missing =
+            || definition.error(ErrorKind::MissingSubcommand, language::message(&say!("a command is missing")));
         command = command.find(&name).ok_or_else(missing)?;
         matches = inner;
     }
@@ -110,15 +113,15 @@ fn parse(program: &str, mut words: &[OsString]) -> Parsed {
         let problem = say!("`--{}` has nothing to act on: rmq never contacts a cluster", flag);
         let tip = say!("tip: give it to the command that does: {}", format!("kubectl apply --{flag} VALUE -f -"));
         let message = format!("{}\n\n  {}", language::message(&problem), language::message(&tip));
-        return Err(grammar.error(ErrorKind::ArgumentConflict, message));
+        return Err(definition.error(ErrorKind::ArgumentConflict, message));
     }
-    match (command.check)(&matches) {
-        Some(message) => Err(grammar.error(ErrorKind::ArgumentConflict, language::message(&message))),
+    match (command.validate)(&matches) {
+        Some(message) => Err(definition.error(ErrorKind::ArgumentConflict, language::message(&message))),
         None => Ok((command, matches)),
     }
 }
 
-fn shared() -> [Arg; 4] {
+fn global_args() -> [Arg; 4] {
     let format = "Format of errors and warnings; json prints one object per line";
     let format = flags::choice("message-format", "FORMAT", MessageFormat::WORDS, format).default_value("text");
     let format = format.hide_default_value(true);
@@ -128,18 +131,18 @@ fn shared() -> [Arg; 4] {
 }
 
 fn execute(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
-    let format = matches.get_one::<String>("message-format").and_then(|word| MessageFormat::parse(word));
+    let format = matches.get_one::<String>("message-format").and_then(|arg| MessageFormat::parse(arg));
     let mut session = Session::new(caller, format.unwrap_or(MessageFormat::Text), matches.get_flag("quiet"));
-    let done = (command.run)(matches, &mut session);
-    if let Err(found) = done {
-        session.emit(found);
+    let result = (command.run)(matches, &mut session);
+    if let Err(diagnostics) = result {
+        session.emit(diagnostics);
         return FAILURE;
     }
     if session.is_denied { DENIED } else { OK }
 }
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.
-fn explain(mut error: clap::Error) -> u8 {
+fn print_clap_error(mut error: clap::Error) -> u8 {
     // All valid values are listed anyway, and the closest spelling can mean the opposite: `inside`, `outside`.
     error.remove(ContextKind::SuggestedValue);
     // For `lint -f FILE`, this tip would explain how to name a file called `-f`.
@@ -159,8 +162,8 @@ fn explain(mut error: clap::Error) -> u8 {
 fn exit_code(written: Result<(), Diagnostics>) -> u8 {
     match written {
         Ok(()) => OK,
-        Err(found) => {
-            Session::new(Caller::default(), MessageFormat::Text, false).emit(found);
+        Err(diagnostics) => {
+            Session::new(Caller::default(), MessageFormat::Text, false).emit(diagnostics);
             FAILURE
         }
     }

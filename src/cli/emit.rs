@@ -15,7 +15,7 @@ use crate::cli::Caller;
 use crate::cli::{io, language, pages};
 
 /// The maximum number of diagnostics to print. Only the machine-readable formats of `lint` have no limit.
-const LIMIT: usize = 200;
+const MAX_PRINTED: usize = 200;
 
 /// The state of one invocation: the sources read so far, and the output settings.
 pub(crate) struct Session {
@@ -36,51 +36,51 @@ impl Session {
     }
 
     /// Prints diagnostics to stderr, sorted by location.
-    pub(crate) fn emit(&self, mut found: Diagnostics) {
-        found.sort();
-        io::write_stderr(&self.format(&self.translated(cut(found)), io::stderr_is_terminal()));
+    pub(crate) fn emit(&self, mut diagnostics: Diagnostics) {
+        diagnostics.sort();
+        io::write_stderr(&self.format(&self.translated(truncate(diagnostics)), io::stderr_is_terminal()));
     }
 
     /// Formats the sorted findings of `lint` for stdout. Text groups them by cause; the other formats list them all.
-    pub(crate) fn lint_report(&self, found: &Diagnostics) -> String {
+    pub(crate) fn lint_report(&self, diagnostics: &Diagnostics) -> String {
         let is_for_terminal = io::stdout_is_terminal();
         if self.format != MessageFormat::Text {
-            return self.format(&self.translated(found.clone()), is_for_terminal);
+            return self.format(&self.translated(diagnostics.clone()), is_for_terminal);
         }
-        let groups = grouped::groups(found);
-        let mut merged = grouped::merged(&self.sources, groups.get(..LIMIT).unwrap_or(&groups), io::language());
-        if groups.len() > LIMIT {
-            merged.extend(self.translated(not_printed(groups.len() - LIMIT).into()));
+        let groups = grouped::groups(diagnostics);
+        let mut merged = grouped::merged(&self.sources, groups.get(..MAX_PRINTED).unwrap_or(&groups), io::language());
+        if groups.len() > MAX_PRINTED {
+            merged.extend(self.translated(not_printed(groups.len() - MAX_PRINTED).into()));
         }
         self.format(&merged, is_for_terminal)
     }
 
-    fn translated(&self, found: Diagnostics) -> Diagnostics {
+    fn translated(&self, diagnostics: Diagnostics) -> Diagnostics {
         // JSON is read by programs, so it does not depend on the locale.
         if self.format != MessageFormat::Json && io::language() == Language::Chinese {
-            return chinese::findings(&found);
+            return chinese::findings(&diagnostics);
         }
-        found
+        diagnostics
     }
 
-    fn format(&self, found: &Diagnostics, is_for_terminal: bool) -> String {
+    fn format(&self, diagnostics: &Diagnostics, is_for_terminal: bool) -> String {
         let language = io::language();
         let text = match self.format {
             MessageFormat::Text => {
                 let secrets = values::secret_locations(&self.sources, &self.inputs);
                 let context = Context { sources: &self.sources, secrets: &secrets, language };
-                text::blocks(context, found, colour(is_for_terminal))
+                text::blocks(context, diagnostics, colour(is_for_terminal))
             }
-            MessageFormat::Concise => concise::lines(&self.sources, found),
-            MessageFormat::Json => json::lines(&self.sources, found),
-            MessageFormat::Sarif => sarif::log(&self.sources, found, |code| pages::of_rule(code, language)),
-            MessageFormat::Github => github::commands(&self.sources, found),
+            MessageFormat::Concise => concise::lines(&self.sources, diagnostics),
+            MessageFormat::Json => json::lines(&self.sources, diagnostics),
+            MessageFormat::Sarif => sarif::log(&self.sources, diagnostics, |code| pages::of_rule(code, language)),
+            MessageFormat::Github => github::commands(&self.sources, diagnostics),
         };
         text.replace(documents::is_stand_in, "\u{fffd}")
     }
 
     /// Prints the diagnostics of a successful report and returns its value. A failed report is returned as `Err`.
-    pub(crate) fn take<T>(&self, report: Report<T>) -> Result<T, Diagnostics> {
+    pub(crate) fn check<T>(&self, report: Report<T>) -> Result<T, Diagnostics> {
         match report.value {
             Some(value) if !report.diagnostics.has_errors() => {
                 if !report.diagnostics.is_empty() {
@@ -141,15 +141,15 @@ impl Session {
 }
 
 /// Limits the list to the most severe diagnostics, and appends one that counts the omitted ones.
-fn cut(found: Diagnostics) -> Diagnostics {
-    let total = found.iter().count();
-    if total <= LIMIT {
-        return found;
+fn truncate(diagnostics: Diagnostics) -> Diagnostics {
+    let total = diagnostics.iter().count();
+    if total <= MAX_PRINTED {
+        return diagnostics;
     }
-    let mut kept: Vec<Diagnostic> = found.iter().cloned().collect();
-    kept.sort_by_key(|found| Reverse(found.severity));
-    kept.truncate(LIMIT);
-    kept.into_iter().chain([not_printed(total - LIMIT)]).collect()
+    let mut kept: Vec<Diagnostic> = diagnostics.iter().cloned().collect();
+    kept.sort_by_key(|diagnostic| Reverse(diagnostic.severity));
+    kept.truncate(MAX_PRINTED);
+    kept.into_iter().chain([not_printed(total - MAX_PRINTED)]).collect()
 }
 
 fn not_printed(count: usize) -> Diagnostic {
@@ -157,8 +157,8 @@ fn not_printed(count: usize) -> Diagnostic {
 }
 
 fn colour(is_for_terminal: bool) -> Colour {
-    let forced = io::variable("CLICOLOR_FORCE").is_some_and(|value| value != "0");
-    match io::variable("NO_COLOR") {
+    let forced = io::env_var("CLICOLOR_FORCE").is_some_and(|value| value != "0");
+    match io::env_var("NO_COLOR") {
         None if forced || is_for_terminal => Colour::On,
         _ => Colour::Off,
     }

@@ -34,31 +34,33 @@ pub struct Caller {
 impl Caller {
     /// Describes an invocation as the Helm plugin with this name.
     pub fn helm(plugin: &str) -> Self {
-        let namespace = io::variable("HELM_NAMESPACE").map(|namespace| namespace.to_string_lossy().into_owned());
+        let namespace = io::env_var("HELM_NAMESPACE").map(|namespace| namespace.to_string_lossy().into_owned());
         Self { program: format!("helm {plugin}"), helm_namespace: namespace }
     }
 }
 
 /// Runs the command given by the arguments of this process.
 pub fn main() -> ExitCode {
-    let mut words: Vec<OsString> = std::env::args_os().collect();
-    if name(words.first()) == Some(POST_RENDERER) && words.get(1).is_none_or(|word| word != POST_RENDER) {
-        words.insert(1, POST_RENDER.into());
+    let mut arguments: Vec<OsString> = std::env::args_os().collect();
+    if executable_name(arguments.first()) == Some(POST_RENDERER)
+        && arguments.get(1).is_none_or(|argument| argument != POST_RENDER)
+    {
+        arguments.insert(1, POST_RENDER.into());
     }
-    let caller = caller(words.first());
-    ExitCode::from(run(&words, caller))
+    let caller = detect_caller(arguments.first());
+    ExitCode::from(run(&arguments, caller))
 }
 
-fn name(word: Option<&OsString>) -> Option<&str> {
-    word.and_then(|word| Path::new(word).file_stem()).and_then(|stem| stem.to_str())
+fn executable_name(argument: Option<&OsString>) -> Option<&str> {
+    argument.and_then(|argument| Path::new(argument).file_stem()).and_then(|stem| stem.to_str())
 }
 
 /// Detects Helm from the environment, and kubectl from the name of the executable.
-fn caller(word: Option<&OsString>) -> Caller {
-    if io::variable("HELM_PLUGIN_NAME").is_some_and(|name| name == HELM_PLUGIN) {
+fn detect_caller(argument: Option<&OsString>) -> Caller {
+    if io::env_var("HELM_PLUGIN_NAME").is_some_and(|name| name == HELM_PLUGIN) {
         return Caller::helm(HELM_PLUGIN);
     }
-    let program = match name(word).and_then(|name| name.strip_prefix("kubectl-")) {
+    let program = match executable_name(argument).and_then(|name| name.strip_prefix("kubectl-")) {
         Some(plugin) => format!("kubectl {}", plugin.replace('_', "-")),
         None => "rmq".to_owned(),
     };

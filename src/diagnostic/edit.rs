@@ -16,8 +16,8 @@ pub struct Edit<'a> {
 impl Diagnostic {
     /// Returns the fix, if the help starts with ``set `FIELD: VALUE` ``.
     pub fn edit(&self) -> Option<Edit<'_>> {
-        let (said, _) = self.help.as_deref()?.strip_prefix("set `")?.split_once('`')?;
-        let (field, value) = said.split_once(": ")?;
+        let (assignment, _) = self.help.as_deref()?.strip_prefix("set `")?.split_once('`')?;
+        let (field, value) = assignment.split_once(": ")?;
         Some(Edit { field, value: serde_json::from_str(value).unwrap_or_else(|_| value.into()) })
     }
 }
@@ -28,8 +28,8 @@ mod tests {
     use crate::diagnostic::code;
 
     #[test]
-    fn a_help_that_names_a_value_is_an_edit() {
-        for (help, wanted) in [
+    fn help_that_sets_a_value_is_an_edit() {
+        for (help, expected) in [
             ("set `namesrv.replicas: 3`", Some(("namesrv.replicas", 3.into()))),
             ("set `version: 5.5.0`, or take it out", Some(("version", "5.5.0".into()))),
             ("set `metrics.enabled: true`; more", Some(("metrics.enabled", true.into()))),
@@ -37,7 +37,7 @@ mod tests {
             ("take it out, or set `version: 5.5.0`", None),
         ] {
             let finding = Diagnostic::error(code::INVALID_VALUE, "wrong").help(help);
-            assert_eq!(finding.edit().map(|edit| (edit.field, edit.value)), wanted, "{help}");
+            assert_eq!(finding.edit().map(|edit| (edit.field, edit.value)), expected, "{help}");
         }
     }
 }

@@ -124,7 +124,7 @@ impl Diagnostic {
     #[must_use]
     pub fn label(mut self, location: impl Into<Option<Location>>, text: impl Into<Sentence>) -> Self {
         if let Some(location) = location.into() {
-            let text = self.say(text);
+            let text = self.record(text);
             self.labels.push(Label { location, text });
         }
         self
@@ -133,7 +133,7 @@ impl Diagnostic {
     /// Adds a note.
     #[must_use]
     pub fn note(mut self, note: impl Into<Sentence>) -> Self {
-        let note = self.say(note);
+        let note = self.record(note);
         self.notes.push(note);
         self
     }
@@ -141,21 +141,21 @@ impl Diagnostic {
     /// Sets the help text.
     #[must_use]
     pub fn help(mut self, help: impl Into<Sentence>) -> Self {
-        self.help = Some(self.say(help));
+        self.help = Some(self.record(help));
         self
     }
 
     /// Replaces the message.
     #[must_use]
     pub fn say_instead(mut self, message: impl Into<Sentence>) -> Self {
-        self.message = self.say(message);
+        self.message = self.record(message);
         self
     }
 
-    fn say(&mut self, sentence: impl Into<Sentence>) -> String {
-        let sentence = sentence.into();
-        let english = sentence.to_string();
-        self.said.push(sentence);
+    fn record(&mut self, message: impl Into<Sentence>) -> String {
+        let message = message.into();
+        let english = message.to_string();
+        self.said.push(message);
         english
     }
 
@@ -244,8 +244,8 @@ impl<T> Report<T> {
     }
 
     /// Creates a report with diagnostics and no result.
-    pub fn failed(found: impl Into<Diagnostics>) -> Self {
-        Self { value: None, diagnostics: found.into() }
+    pub fn failed(diagnostics: impl Into<Diagnostics>) -> Self {
+        Self { value: None, diagnostics: diagnostics.into() }
     }
 
     /// Maps the result, if there is one.
@@ -280,8 +280,8 @@ impl<T> Report<T> {
     }
 
     /// Returns the result, and appends the diagnostics to another list.
-    pub fn take(self, found: &mut Diagnostics) -> Option<T> {
-        found.extend(self.diagnostics);
+    pub fn take(self, diagnostics: &mut Diagnostics) -> Option<T> {
+        diagnostics.extend(self.diagnostics);
         self.value
     }
 }

@@ -16,7 +16,7 @@ pub struct Sentence {
     english: Box<str>,
     /// `None` if the message was created from plain text.
     template: Option<&'static str>,
-    gaps: Box<[Gap]>,
+    args: Box<[Gap]>,
 }
 
 /// The argument for one placeholder of a message.
@@ -33,26 +33,26 @@ const SUGGESTION: &str = "did you mean `{}`?";
 
 impl Sentence {
     /// Formats a template with its arguments. Secrets between backticks are masked.
-    pub fn new(template: &'static str, gaps: Vec<Gap>) -> Self {
+    pub fn new(template: &'static str, arguments: Vec<Gap>) -> Self {
         let mut pieces = template.split("{}");
         let mut english = pieces.next().unwrap_or_default().to_owned();
-        let mut filled = Vec::with_capacity(gaps.len());
-        for (piece, gap) in pieces.zip(gaps) {
+        let mut masked_args = Vec::with_capacity(arguments.len());
+        for (piece, argument) in pieces.zip(arguments) {
             let is_quoted = english.matches('`').count() % 2 == 1;
-            let gap = match gap {
+            let argument = match argument {
                 Gap::Text(text) if is_quoted => Gap::Text(hide(&text, Text::Value)),
-                gap => gap,
+                argument => argument,
             };
-            english += gap.english();
+            english += argument.english();
             english += piece;
-            filled.push(gap);
+            masked_args.push(argument);
         }
         // A key and its secret value can be in different arguments. Such a message keeps only its masked text.
-        let hidden = hide_in_quotes(&english);
-        if hidden == english {
-            Self { english: english.into(), template: Some(template), gaps: filled.into() }
+        let masked = hide_in_quotes(&english);
+        if masked == english {
+            Self { english: english.into(), template: Some(template), args: masked_args.into() }
         } else {
-            hidden.into()
+            masked.into()
         }
     }
 
@@ -77,7 +77,7 @@ impl Sentence {
 
     /// Returns the arguments, in the order of the placeholders.
     pub fn gaps(&self) -> &[Gap] {
-        &self.gaps
+        &self.args
     }
 }
 
@@ -125,12 +125,12 @@ impl Serialize for Sentence {
 
 impl From<String> for Sentence {
     fn from(text: String) -> Self {
-        Self { english: hide_in_quotes(&text).into(), template: None, gaps: Box::default() }
+        Self { english: hide_in_quotes(&text).into(), template: None, args: Box::default() }
     }
 }
 
 /// Implements `From` for string types. The resulting message has no arguments.
-macro_rules! made_of {
+macro_rules! impl_from_text {
     ($($text:ty),+) => {$(
         impl From<$text> for Sentence {
             fn from(text: $text) -> Self {
@@ -140,7 +140,7 @@ macro_rules! made_of {
     )+};
 }
 
-made_of!(&str, &String, Cow<'_, str>, Box<str>, char);
+impl_from_text!(&str, &String, Cow<'_, str>, Box<str>, char);
 
 impl From<Sentence> for String {
     fn from(sentence: Sentence) -> Self {
@@ -190,11 +190,11 @@ impl<T: fmt::Display> PutText for &Put<&T> {
 ///
 /// The template needs an entry in the catalogue in src/i18n/chinese; tests/chinese.rs lists the missing ones.
 macro_rules! say {
-    ($template:literal $(, $gap:expr)* $(,)?) => {
+    ($template:literal $(, $arg:expr)* $(,)?) => {
         $crate::diagnostic::Sentence::new($template, vec![$({
-            #[allow(unused_imports, reason = "a gap is of one kind")]
+            #[allow(unused_imports, reason = "each argument uses only one of the two traits")]
             use $crate::diagnostic::sentence::{PutSentence as _, PutText as _};
-            (&$crate::diagnostic::sentence::Put(&$gap)).gap()
+            (&$crate::diagnostic::sentence::Put(&$arg)).gap()
         }),*])
     };
 }

@@ -2,8 +2,8 @@
 
 /// Quotes a string for a POSIX shell, unless it has only safe characters.
 pub fn shell_word(word: &str) -> String {
-    let plain = |character: char| character.is_ascii_alphanumeric() || "/:.-_@%+=,".contains(character);
-    if !word.is_empty() && word.chars().all(plain) {
+    let is_safe = |character: char| character.is_ascii_alphanumeric() || "/:.-_@%+=,".contains(character);
+    if !word.is_empty() && word.chars().all(is_safe) {
         return word.to_owned();
     }
     format!("'{}'", word.replace('\'', r"'\''"))
@@ -14,7 +14,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_cannot_break_out_of_their_words() {
+    fn quoting_prevents_shell_injection() {
         for (word, want) in
             [("a:1", "a:1"), ("", "''"), ("a b", "'a b'"), ("$(x)'y", r"'$(x)'\''y'"), ("a\n;", "'a\n;'")]
         {

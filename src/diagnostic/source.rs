@@ -26,8 +26,8 @@ pub struct Span {
 impl Span {
     /// Creates the span from `start` to `end`. Offsets above 4 GiB are clamped.
     pub fn new(start: usize, end: usize) -> Self {
-        let cut = |offset: usize| u32::try_from(offset).unwrap_or(u32::MAX);
-        Self { start: cut(start), end: cut(end) }
+        let clamp = |offset: usize| u32::try_from(offset).unwrap_or(u32::MAX);
+        Self { start: clamp(start), end: clamp(end) }
     }
 
     /// Returns the span as a range for slicing.
@@ -48,8 +48,8 @@ pub struct Location {
 /// Returns the indexes of these sort keys in sorted order; equal keys keep their order.
 ///
 /// Sort through this function: each type that is sorted directly adds 3 to 6 kB to the WebAssembly modules.
-pub fn in_order(places: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
-    let mut numbered: Vec<[usize; 4]> = places.enumerate().map(|(number, [a, b, c])| [a, b, c, number]).collect();
+pub fn in_order(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
+    let mut numbered: Vec<[usize; 4]> = keys.enumerate().map(|(number, [a, b, c])| [a, b, c, number]).collect();
     numbered.sort_unstable();
     numbered.into_iter().map(|[.., number]| number).collect()
 }

@@ -28,8 +28,9 @@ fn distance(a: &str, b: &str) -> usize {
     }
     for i in 1..=a.len() {
         for j in 1..=b.len() {
-            let mut best =
-                (rows[i - 1][j] + 2).min(rows[i][j - 1] + 2).min(rows[i - 1][j - 1] + change(a[i - 1], b[j - 1]));
+            let mut best = (rows[i - 1][j] + 2)
+                .min(rows[i][j - 1] + 2)
+                .min(rows[i - 1][j - 1] + substitution_cost(a[i - 1], b[j - 1]));
             if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
                 best = best.min(rows[i - 2][j - 2] + 2);
             }
@@ -39,7 +40,7 @@ fn distance(a: &str, b: &str) -> usize {
     rows[a.len()][b.len()]
 }
 
-fn change(a: char, b: char) -> usize {
+fn substitution_cost(a: char, b: char) -> usize {
     match a == b {
         true => 0,
         false if a.eq_ignore_ascii_case(&b) => 1,
@@ -52,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slips_are_found_and_strangers_are_not() {
+    fn typos_match_and_unrelated_words_do_not() {
         let known = ["broker", "namesrv", "brokerIP1", "isolateLogEnable", "enableDLegerCommitLog"];
         for (word, want) in [
             ("brokr", Some("broker")),

@@ -23,11 +23,11 @@ impl Said {
     }
 
     /// Returns the text with its placeholders replaced by `args`. Braces inside an argument are kept as they are.
-    pub fn with(self, language: Language, given: &[&str]) -> String {
+    pub fn with(self, language: Language, args: &[&str]) -> String {
         let mut pieces = self.text(language).split("{}");
         let mut text: String = pieces.next().into_iter().collect();
         for (index, piece) in pieces.enumerate() {
-            text.extend([given.get(index).copied().unwrap_or("{}"), piece]);
+            text.extend([args.get(index).copied().unwrap_or("{}"), piece]);
         }
         text
     }

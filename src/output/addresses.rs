@@ -69,10 +69,10 @@ fn common_domain(addresses: &[Address]) -> String {
 pub(super) fn columns<const N: usize>(titles: [String; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let rows: Vec<[String; N]> =
         std::iter::once(titles).chain(rows.map(|row| row.map(|cell| one_line(&cell)))).collect();
-    let width = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| shown(cell)).max();
+    let width = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| display_width(cell)).max();
     let widths: Vec<usize> = (0..N).filter_map(width).collect();
     let line = |row: &[String; N]| {
-        let pad = |(cell, width): (&String, &usize)| cell.to_owned() + &" ".repeat(width - shown(cell));
+        let pad = |(cell, width): (&String, &usize)| cell.to_owned() + &" ".repeat(width - display_width(cell));
         let cells: Vec<String> = row.iter().zip(&widths).map(pad).collect();
         cells.join("  ").trim_end().to_owned() + "\n"
     };
@@ -83,8 +83,8 @@ pub(super) fn columns<const N: usize>(titles: [String; N], rows: impl Iterator<I
 }
 
 /// Returns the width of a text in terminal columns. Chinese characters are two columns wide.
-fn shown(text: &str) -> usize {
-    text.chars().map(|letter| if letter < '\u{2e80}' { 1 } else { 2 }).sum()
+fn display_width(text: &str) -> usize {
+    text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
 fn socket(node: &AtNode) -> String {
@@ -93,7 +93,7 @@ fn socket(node: &AtNode) -> String {
 
 fn test_commands(addresses: &[Address]) -> String {
     let mut tests: Vec<&str> =
-        addresses.iter().filter(|address| address.outside.is_some()).map(|one| one.test.as_str()).collect();
+        addresses.iter().filter(|address| address.outside.is_some()).map(|address| address.test.as_str()).collect();
     tests.dedup();
     tests.into_iter().flat_map(|test| ["  ".to_owned(), one_line(test), "\n".to_owned()]).collect()
 }
@@ -101,10 +101,10 @@ fn test_commands(addresses: &[Address]) -> String {
 /// Returns CSV with a header line. The format follows RFC 4180, except that lines end in LF.
 pub fn csv(addresses: &[Address]) -> String {
     let head = "component,name,inside,outside,node,node address,from,for,test\n".to_owned();
-    addresses.iter().fold(head, |text, address| text + &record(address))
+    addresses.iter().fold(head, |text, address| text + &csv_record(address))
 }
 
-fn record(address: &Address) -> String {
+fn csv_record(address: &Address) -> String {
     let node = address.node.as_ref();
     let fields = [
         address.component,
@@ -139,7 +139,7 @@ pub fn firewalld_in(addresses: &[Address], translator: Tongue) -> String {
     let mut nodes: Vec<(&AtNode, Vec<&Address>)> = Vec::new();
     for (address, node) in addresses.iter().filter_map(at_node) {
         match nodes.iter_mut().find(|(known, _)| known.name == node.name) {
-            Some((_, of_node)) => of_node.push(address),
+            Some((_, addresses)) => addresses.push(address),
             None => nodes.push((node, vec![address])),
         }
     }

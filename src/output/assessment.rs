@@ -32,14 +32,14 @@ const GUIDE: Said = Said("Guide: docs/guides/{}", "操作指南：docs/zh/guides
 const MAX_LISTED: usize = 10;
 const MAX_NOT_ASSESSED: usize = 50;
 
-fn translated(sentence: &Sentence, language: Language) -> String {
-    let text = (language == Language::Chinese).then(|| chinese::said_in_chinese(sentence)).flatten();
-    one_line(text.as_deref().unwrap_or(sentence))
+fn translated(message: &Sentence, language: Language) -> String {
+    let text = (language == Language::Chinese).then(|| chinese::said_in_chinese(message)).flatten();
+    one_line(text.as_deref().unwrap_or(message))
 }
 
 /// Translates a message and ends it with a period.
-fn sentence(sentence: &Sentence, language: Language) -> String {
-    let text = translated(sentence, language);
+fn with_period(message: &Sentence, language: Language) -> String {
+    let text = translated(message, language);
     if text.ends_with(['.', '。']) { text } else { text + Said(".", "。").text(language) }
 }
 
@@ -48,7 +48,7 @@ fn summary(assessment: &Assessment, language: Language) -> String {
     let plan = &assessment.plan;
     let effects = [plan.effects.first(), assessment.notable.and_then(|index| plan.effects.get(index))];
     let mut parts: Vec<String> =
-        effects.into_iter().flatten().map(|effect| sentence(&effect.message, language)).collect();
+        effects.into_iter().flatten().map(|effect| with_period(&effect.message, language)).collect();
     let unknown = match assessment.not_assessed.len() {
         0 => None,
         1 => Some(ONE_UNKNOWN.text(language).to_owned()),
@@ -80,7 +80,7 @@ struct Section {
 fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
     let effects = assessment.plan.effects.iter();
     let mut sections: Vec<Section> = effects
-        .map(|effect| Section { heading: sentence(&effect.message, language), lines: details(effect, language) })
+        .map(|effect| Section { heading: with_period(&effect.message, language), lines: details(effect, language) })
         .collect();
     if !assessment.not_assessed.is_empty() {
         sections.push(Section {
@@ -100,28 +100,28 @@ fn details(effect: &Effect, language: Language) -> Vec<String> {
     let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
     lines.retain(|line| !line.is_empty());
     lines.extend(changes.map(|change| format!("  {change}")));
-    lines.extend(effect.help.iter().map(|help| sentence(help, language)));
+    lines.extend(effect.help.iter().map(|help| with_period(help, language)));
     lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
     lines.extend(effect.guide.map(|guide| GUIDE.with(language, &[guide])));
     lines
 }
 
-fn not_assessed(remarks: &[Remark], language: Language) -> Vec<String> {
+fn not_assessed(notes: &[Remark], language: Language) -> Vec<String> {
     let (mut lines, mut object) = (Vec::new(), "");
-    for remark in remarks.iter().take(MAX_NOT_ASSESSED) {
-        if remark.object != object && !remark.object.is_empty() {
-            lines.push(one_line(&remark.object));
+    for note in notes.iter().take(MAX_NOT_ASSESSED) {
+        if note.object != object && !note.object.is_empty() {
+            lines.push(one_line(&note.object));
         }
-        object = &remark.object;
+        object = &note.object;
         let indent = if object.is_empty() { "" } else { "  " };
-        match (one_line(&remark.change), remark.reason.as_ref().map(|reason| translated(reason, language))) {
+        match (one_line(&note.change), note.reason.as_ref().map(|reason| translated(reason, language))) {
             (change, None) if change.is_empty() => {}
             (change, Some(reason)) if change.is_empty() => lines.push(format!("{indent}{reason}")),
             (change, None) => lines.push(format!("{indent}{change}")),
             (change, Some(reason)) => lines.push(format!("{indent}{change} ({reason})")),
         }
     }
-    lines.extend(remarks.len().checked_sub(MAX_NOT_ASSESSED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}")));
+    lines.extend(notes.len().checked_sub(MAX_NOT_ASSESSED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}")));
     lines
 }
 
@@ -175,12 +175,12 @@ pub fn markdown(assessment: &Assessment, language: Language) -> String {
 /// Returns the fields of [`Assessment`] as JSON, with the highest severity and the summary line.
 pub fn json(assessment: &Assessment) -> String {
     #[derive(serde::Serialize)]
-    struct Answer<'a> {
+    struct Document<'a> {
         severity: Option<Severity>,
         summary: String,
         #[serde(flatten)]
         assessment: &'a Assessment,
     }
     let severity = assessment.plan.effects.first().map(|effect| effect.severity);
-    json::document(&Answer { severity, summary: summary(assessment, Language::English), assessment })
+    json::document(&Document { severity, summary: summary(assessment, Language::English), assessment })
 }

@@ -13,9 +13,10 @@ pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
 
 /// Formats one diagnostic with `message`, which may be a translation.
 pub(super) fn line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: &str) -> String {
-    let place = positions.get(diagnostic.location);
-    let place = place.map_or("rmq".to_owned(), |(name, at)| format!("{}:{}:{}", one_line(name), at.line, at.column));
-    format!("{place}: {}[{}] {}\n", diagnostic.severity.word(), diagnostic.code, one_line(message))
+    let location = positions.get(diagnostic.location);
+    let location =
+        location.map_or("rmq".to_owned(), |(name, at)| format!("{}:{}:{}", one_line(name), at.line, at.column));
+    format!("{location}: {}[{}] {}\n", diagnostic.severity.word(), diagnostic.code, one_line(message))
 }
 
 #[cfg(test)]
@@ -25,13 +26,13 @@ mod tests {
     use crate::diagnostic::source::{Location, Span};
 
     #[test]
-    fn a_finding_is_one_line_whatever_its_message_holds() {
+    fn control_characters_cannot_break_the_line() {
         let mut sources = Sources::new();
         let source = sources.add("a.yaml", "x: 1\nbrokr: 2\n");
-        let found = Diagnostic::error(code::UNKNOWN_KEY, "unknown key `a\n\u{1b}[31mb`")
+        let diagnostic = Diagnostic::error(code::UNKNOWN_KEY, "unknown key `a\n\u{1b}[31mb`")
             .at(Location { source, span: Span::new(5, 10) });
         let bare = Diagnostic::warning(code::UNREADABLE_FILE, "cannot read");
-        let text = lines(&sources, &[found, bare].into_iter().collect());
+        let text = lines(&sources, &[diagnostic, bare].into_iter().collect());
         assert_eq!(text, "a.yaml:2:1: error[RMQ010] unknown key `a \u{fffd}[31mb`\nrmq: warning[RMQ007] cannot read\n");
     }
 }

@@ -2,24 +2,24 @@
 
 use similar::TextDiff;
 
-use super::escape::visible;
+use super::escape::replace_control;
 use crate::diagnostic::redact::{Text, hide};
 
 /// The number of context lines around each change.
-const CONTEXT: usize = 3;
+const CONTEXT_LINES: usize = 3;
 
 /// Returns the diff between two versions of the file `name`. It is empty if they are equal.
 pub fn unified(name: &str, before: &str, after: &str) -> String {
     let diff = TextDiff::from_lines(before, after);
     let name = super::one_line(name);
     let (old, new) = (format!("{name} (as it is)"), format!("{name} (merged)"));
-    let shown = diff.unified_diff().context_radius(CONTEXT).header(&old, &new).to_string();
-    let escape = |character| if matches!(character, '\t' | '\n') { character } else { visible(character) };
+    let unified = diff.unified_diff().context_radius(CONTEXT_LINES).header(&old, &new).to_string();
+    let escape = |character| if matches!(character, '\t' | '\n') { character } else { replace_control(character) };
     let line = |line: &str| {
         let (line, end) = line.strip_suffix('\r').map_or((line, "\n"), |line| (line, "\r\n"));
         hide(line, Text::Lines).chars().map(escape).collect::<String>() + end
     };
-    shown.split_terminator('\n').map(line).collect()
+    unified.split_terminator('\n').map(line).collect()
 }
 
 #[cfg(test)]
@@ -27,10 +27,10 @@ mod tests {
     use super::unified;
 
     #[test]
-    fn a_change_is_shown_with_the_lines_around() {
+    fn a_change_is_shown_with_context_lines() {
         assert_eq!(unified("a", "same\n", "same\n"), "");
-        let shown = unified("a", "1\n2\n3\n4\n5\n6", "1\n2\n3\n4\nx\n5\n6\n");
+        let unified = unified("a", "1\n2\n3\n4\n5\n6", "1\n2\n3\n4\nx\n5\n6\n");
         let want = "--- a (as it is)\n+++ a (merged)\n@@ -2,5 +2,6 @@\n 2\n 3\n 4\n+x\n 5\n-6\n\\ No newline at end of file\n+6\n";
-        assert_eq!(shown, want);
+        assert_eq!(unified, want);
     }
 }

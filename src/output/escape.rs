@@ -1,13 +1,16 @@
-//! One escaping function for each output format. All text of a format passes through its function, so that names and
-//! values from the input stay text. Shell words go through [`crate::render::shell_word`], and JSON through `serde_json`.
+//! One escaping function per output format, so that names and values from the input cannot inject markup.
+//!
+//! Shell arguments go through [`crate::render::shell_word`], and JSON through `serde_json`.
 
 /// For terminals and shell comments: one line, with control and bidirectional characters replaced by U+FFFD.
 pub(crate) fn one_line(text: &str) -> String {
-    text.chars().map(|character| if matches!(character, '\n' | '\t') { ' ' } else { visible(character) }).collect()
+    text.chars()
+        .map(|character| if matches!(character, '\n' | '\t') { ' ' } else { replace_control(character) })
+        .collect()
 }
 
 /// Replaces a character that moves the cursor, ends a line or reorders the text around it.
-pub(super) fn visible(character: char) -> char {
+pub(super) fn replace_control(character: char) -> char {
     match character {
         '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => '\u{fffd}',
         control if control.is_control() => '\u{fffd}',
@@ -44,7 +47,7 @@ fn prose(text: &str) -> String {
             escaped.push('\\');
         }
         escaped.push(character);
-        // Mentions, issue references and bare URLs are linked after backslashes are removed. A word joiner prevents that.
+        // GitHub links mentions, issue references and bare URLs even if they are escaped. A word joiner prevents that.
         if matches!(character, '@' | '#' | '!') && after.chars().nth(1).is_some_and(|next| next != ' ')
             || after.starts_with("://")
             || character == '.' && before.ends_with("www")

@@ -6,7 +6,7 @@ use super::manifest;
 use crate::render::Rendered;
 
 /// Longer names are truncated. File systems allow 255 bytes, and suffixes need some of them.
-const LONGEST: usize = 200;
+const MAX_NAME_LENGTH: usize = 200;
 
 /// A file to write.
 #[derive(Debug, PartialEq, Eq)]
@@ -31,30 +31,30 @@ pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
         Some(1) => short.clone(),
         _ => long_name(object, short),
     });
-    let mut taken = BTreeSet::new();
-    let files = objects.iter().zip(names.map(|name| unique(name, &mut taken)));
+    let mut reserved = BTreeSet::new();
+    let files = objects.iter().zip(names.map(|name| unique(name, &mut reserved)));
     files.map(|(object, name)| ManifestFile { name, text: manifest::document(object) }).collect()
 }
 
 fn short_name(object: &Rendered) -> String {
-    safe(&format!("{}-{}", object.kind, object.name))
+    sanitize(&format!("{}-{}", object.kind, object.name))
 }
 
 fn long_name(object: &Rendered, short: &str) -> String {
     let group = object.api_version.split_once('/').map_or("core", |(group, _)| group);
-    safe(&format!("{short}_{}_{group}", object.namespace.as_deref().unwrap_or_default()))
+    sanitize(&format!("{short}_{}_{group}", object.namespace.as_deref().unwrap_or_default()))
 }
 
-fn unique(name: String, taken: &mut BTreeSet<String>) -> String {
+fn unique(name: String, reserved: &mut BTreeSet<String>) -> String {
     let numbered = (2..).map(|number| format!("{name}_{number}"));
-    let free = std::iter::once(name.clone()).chain(numbered).find(|name| taken.insert(name.to_ascii_lowercase()));
+    let free = std::iter::once(name.clone()).chain(numbered).find(|name| reserved.insert(name.to_ascii_lowercase()));
     free.unwrap_or(name) + ".yaml"
 }
 
 /// Truncates a name, and replaces every character that some file system rejects.
-fn safe(name: &str) -> String {
+fn sanitize(name: &str) -> String {
     let allowed = |character: char| character.is_ascii_alphanumeric() || matches!(character, '-' | '.' | '_');
-    name.chars().take(LONGEST).map(|character| if allowed(character) { character } else { '_' }).collect()
+    name.chars().take(MAX_NAME_LENGTH).map(|character| if allowed(character) { character } else { '_' }).collect()
 }
 
 #[cfg(test)]
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_names_are_told_apart() {
+    fn colliding_names_get_suffixes() {
         let elsewhere = Rendered { namespace: Some("other".into()), ..object("v1", "Service", "a") };
         let got = names(&[
             object("v1", "Service", "a"),
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn no_name_leaves_the_folder() {
+    fn names_cannot_escape_the_directory() {
         let got = names(&[object("v1", "../..", "/etc/x:y"), object("v1", "Secret", &"a".repeat(400))]);
         assert_eq!(got[0], ".._..-_etc_x_y.yaml");
         assert!(got.iter().all(|name| name.len() < 230 && !name.contains('/')), "{got:?}");

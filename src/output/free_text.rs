@@ -81,7 +81,7 @@ fn is_below_free_text(before: &str, line: &str) -> bool {
 /// Matches RocketMQ's config keys, except those that hold credentials and the few that are also fields in the values.
 fn is_config_key(key: &str) -> bool {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
-    key.contains(|letter: char| letter.is_ascii_uppercase())
+    key.contains(|ch: char| ch.is_ascii_uppercase())
         && key != "clusterName"
         && !is_name(key)
         && files.into_iter().any(|file| !versions_with(file, key).is_empty())
@@ -93,14 +93,14 @@ mod tests {
     use crate::diagnostic::code;
 
     /// Returns the last line of a text with `*` for each masked range.
-    fn shown(text: &str, message: &str) -> String {
+    fn masked(text: &str, message: &str) -> String {
         let finding = Diagnostic::error(code::INVALID_VALUE, message);
         let (before, line) = text.split_at(text.rfind('\n').map_or(0, |newline| newline + 1));
-        let mut shown = line.to_owned();
+        let mut masked = line.to_owned();
         for range in FreeText::new(&finding).hidden(before, line).into_iter().rev() {
-            shown.replace_range(range, "*");
+            masked.replace_range(range, "*");
         }
-        shown
+        masked
     }
 
     #[test]
@@ -122,7 +122,7 @@ mod tests {
             ("args:\n- echo brokerName=a; PW=X login X", "- echo brokerName=a; *"),
             ("args: [brokerName=a, X]", "args: [brokerName=a, *]"),
         ] {
-            assert_eq!(shown(text, ""), want);
+            assert_eq!(masked(text, ""), want);
         }
     }
 
@@ -135,13 +135,13 @@ mod tests {
             "data:\n  a: |\n    fileReservedTime = 3 days # b",
             "command: [/bin/sh, ./mqbroker, -c, $(HOME)/conf/broker.conf]",
         ] {
-            assert_eq!(shown(text, ""), text.lines().last().unwrap());
+            assert_eq!(masked(text, ""), text.lines().last().unwrap());
         }
     }
 
     #[test]
     fn words_that_the_finding_quotes_are_shown() {
-        assert_eq!(shown("data:\n  a: brokerIp1=X", "`brokerIp1` is ignored"), "  a: brokerIp1=*");
-        assert_eq!(shown("args: [start, X]", "`start` is ignored"), "args: [start, *]");
+        assert_eq!(masked("data:\n  a: brokerIp1=X", "`brokerIp1` is ignored"), "  a: brokerIp1=*");
+        assert_eq!(masked("args: [start, X]", "`start` is ignored"), "args: [start, *]");
     }
 }

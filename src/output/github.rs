@@ -13,13 +13,14 @@ pub(crate) fn commands(sources: &Sources, diagnostics: &Diagnostics) -> String {
 }
 
 fn command(positions: &Positions<'_>, diagnostic: &Diagnostic) -> String {
-    let word = match diagnostic.severity {
+    let level = match diagnostic.severity {
         Severity::Info => "notice",
         Severity::Warning => "warning",
         Severity::Error => "error",
     };
-    let place = positions.get(diagnostic.location);
-    let place = place.map(|(name, at)| format!("file={},line={},col={},", github_property(name), at.line, at.column));
+    let location = positions.get(diagnostic.location);
+    let location =
+        location.map(|(name, at)| format!("file={},line={},col={},", github_property(name), at.line, at.column));
     let title = format!("{} {}", diagnostic.code, diagnostic.code.name);
-    format!("::{word} {}title={title}::{}\n", place.unwrap_or_default(), github_message(&with_help(diagnostic)))
+    format!("::{level} {}title={title}::{}\n", location.unwrap_or_default(), github_message(&with_help(diagnostic)))
 }

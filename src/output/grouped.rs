@@ -30,8 +30,8 @@ pub(crate) fn groups(findings: &Diagnostics) -> Vec<Group<'_>> {
     let (mut groups, mut index) = (Vec::<Group<'_>>::new(), BTreeMap::new());
     for finding in findings.iter() {
         // Findings without a location are never grouped, because there is no location to list.
-        let alone = finding.location.is_none().then_some(groups.len());
-        let key = (finding.code.number, finding.severity, finding.message.as_str(), alone);
+        let unique_key = finding.location.is_none().then_some(groups.len());
+        let key = (finding.code.number, finding.severity, finding.message.as_str(), unique_key);
         let number = *index.entry(key).or_insert(groups.len());
         match groups.get_mut(number) {
             Some(group) => group.others.push(finding),
@@ -52,19 +52,19 @@ pub(crate) fn merged(sources: &Sources, groups: &[Group<'_>], language: Language
         let first = listed.next()?;
         // Omit the field path if the source excerpt already shows the field.
         let path = first.path.clone().filter(|_| first.secret || first.location.is_none());
-        let mut merged = Diagnostic { path, ..first.clone() };
+        let mut combined = Diagnostic { path, ..first.clone() };
         for other in listed.by_ref().take(group.others.len().min(MAX_LISTED)) {
             let (name, at) = positions.get(other.location)?;
-            let place = format!("{name}:{}:{}", at.line, at.column);
+            let location = format!("{name}:{}:{}", at.line, at.column);
             let notes = other.notes.iter().filter(|note| !first.notes.contains(note));
-            let own: Vec<&str> =
+            let distinct: Vec<&str> =
                 notes.chain(other.help.iter().filter(|_| other.help != first.help)).map(String::as_str).collect();
-            let frame = if own.is_empty() { ALSO_AT } else { ALSO_AT_WITH };
-            merged.notes.push(frame.with(language, &[&place, &own.join(Said("; ", "；").text(language))]));
+            let template = if distinct.is_empty() { ALSO_AT } else { ALSO_AT_WITH };
+            combined.notes.push(template.with(language, &[&location, &distinct.join(Said("; ", "；").text(language))]));
         }
         let rest = group.others.len().checked_sub(MAX_LISTED).filter(|rest| *rest > 0);
-        merged.notes.extend(rest.map(|rest| MORE.with(language, &[&rest.to_string()])));
-        Some(merged)
+        combined.notes.extend(rest.map(|rest| MORE.with(language, &[&rest.to_string()])));
+        Some(combined)
     };
     groups.iter().filter_map(merge).collect()
 }

@@ -24,21 +24,21 @@ words! {
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
     let fixed = |english: &str| Tongue::from_text(translate).fixed(english);
     let row = |image: &ImageUse| {
-        let rule = fixed(if is_pinned(&image.reference) { "digest" } else { "tag" });
+        let kind = fixed(if is_pinned(&image.reference) { "digest" } else { "tag" });
         // The column is as wide as `digest`, even if there are only tags.
-        [image.reference.clone(), format!("{rule:6}"), image.used_by.join(", ")]
+        [image.reference.clone(), format!("{kind:6}"), image.used_by.join(", ")]
     };
     columns(["IMAGE", "BY", "USED BY"].map(fixed), images.iter().map(row))
 }
 
 /// Returns a hint on how to pin a mutable tag; `None` if all images are pinned by digest.
 pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
-    let moving = images.iter().find(|image| !is_pinned(&image.reference))?;
-    let tag = Reference::parse(&moving.reference)?.tag?;
+    let unpinned = images.iter().find(|image| !is_pinned(&image.reference))?;
+    let tag = Reference::parse(&unpinned.reference)?.tag?;
     Some(format!(
         "A tag can be moved to another image by whoever owns the repository. To pin one, put the digest behind it:\n  \
          image:\n    tag: {tag}@sha256:DIGEST    # skopeo inspect --format '{{{{.Digest}}}}' docker://{}\n",
-        moving.reference
+        unpinned.reference
     ))
 }
 
@@ -46,22 +46,22 @@ pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
 ///
 /// Images whose source and target are the same are skipped.
 pub fn script(images: &[ImageUse], tool: CopyTool, registry: Option<&str>) -> String {
-    let mut lines: Vec<String> = images.iter().filter_map(|image| copy(image, tool, registry)).collect();
+    let mut lines: Vec<String> = images.iter().filter_map(|image| copy_commands(image, tool, registry)).collect();
     lines.dedup();
     lines.concat()
 }
 
-fn copy(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Option<String> {
+fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Option<String> {
     let source = &image.source_reference;
     let target = registry.map_or_else(|| image.reference.clone(), |registry| mirrored(registry, source));
     let Some((from, to)) = Reference::parse(source).zip(Reference::parse(&target)) else {
         return Some(format!("# {} is no image that can be copied\n", write::scalar(source)));
     };
-    let (from, to) = ((by_digest(&from), by_tag(&from)), by_tag(&to));
+    let (from, to) = ((pull_reference(&from), push_reference(&from)), push_reference(&to));
     (from.1 != to).then(|| match tool {
         CopyTool::Skopeo => skopeo(&from.0, &to),
-        CopyTool::Nerdctl => through_engine("nerdctl", "pull --all-platforms", "push --all-platforms", &from.0, &to),
-        CopyTool::Ctr => through_engine("ctr", "images pull --all-platforms", "images push", &from.0, &to),
+        CopyTool::Nerdctl => pull_tag_push("nerdctl", "pull --all-platforms", "push --all-platforms", &from.0, &to),
+        CopyTool::Ctr => pull_tag_push("ctr", "images pull --all-platforms", "images push", &from.0, &to),
     })
 }
 
@@ -72,7 +72,7 @@ fn skopeo(from: &str, to: &str) -> String {
     format!("skopeo copy --all --preserve-digests {source} {target}\n")
 }
 
-fn through_engine(engine: &str, pull: &str, push: &str, from: &str, to: &str) -> String {
+fn pull_tag_push(engine: &str, pull: &str, push: &str, from: &str, to: &str) -> String {
     let (source, target) = (shell_word(from), shell_word(to));
     let tag = if engine == "ctr" { "images tag" } else { "tag" };
     format!("{engine} {pull} {source}\n{engine} {tag} {source} {target}\n{engine} {push} {target}\n")
@@ -83,15 +83,15 @@ fn is_pinned(reference: &str) -> bool {
 }
 
 /// Returns the reference to pull: by digest if there is one, and with an explicit registry, which `ctr` requires.
-fn by_digest(image: &Reference<'_>) -> String {
+fn pull_reference(image: &Reference<'_>) -> String {
     match image.digest {
         Some(digest) => format!("{}@{digest}", image.repository()),
-        None => by_tag(image),
+        None => push_reference(image),
     }
 }
 
 /// Returns the reference to push, which must be a tag. For an image that has only a digest, the tag is derived from it.
-fn by_tag(image: &Reference<'_>) -> String {
+fn push_reference(image: &Reference<'_>) -> String {
     let digest = image.digest.map(|digest| digest.replace(':', "-"));
     let tag = image.tag.map(str::to_owned).or(digest).unwrap_or_else(|| "latest".to_owned());
     format!("{}:{tag}", image.repository())
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_says_which_images_can_move() {
+    fn the_table_shows_which_images_are_pinned() {
         let images = [image("apache/rocketmq:4.9.7", "apache/rocketmq:4.9.7"), image("a@sha256:0", "a@sha256:0")];
         insta::assert_snapshot!(table(&images, |_| None), @r"
         IMAGE                  BY      USED BY
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn an_image_that_is_in_place_is_not_copied() {
+    fn an_image_at_its_target_is_not_copied() {
         assert_eq!(script(&[image("busybox", "docker.io/library/busybox")], CopyTool::Skopeo, None), "");
     }
 }

@@ -35,24 +35,24 @@ pub struct Finding<'a> {
     pub edit: Option<Edit<'a>>,
     /// The templates and arguments of the texts above, so that a front end can translate them. Omits plain texts.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    sentences: Vec<Said<'a>>,
+    sentences: Vec<MessageEntry<'a>>,
 }
 
 /// A message with its template and arguments.
 #[derive(Debug, Serialize)]
-struct Said<'a> {
+struct MessageEntry<'a> {
     text: &'a str,
     template: &'a str,
-    gaps: Vec<Filling<'a>>,
+    gaps: Vec<ArgEntry<'a>>,
 }
 
 /// One argument of a message.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
-enum Filling<'a> {
+enum ArgEntry<'a> {
     /// A name, a number or user input.
     Text(&'a str),
-    Sentence(Said<'a>),
+    Sentence(MessageEntry<'a>),
 }
 
 /// A source location. `line` and `column` are 1-based and count characters; `offset` and `end` are UTF-8 byte offsets.
@@ -107,33 +107,37 @@ fn finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding
         name: diagnostic.code.name,
         severity: diagnostic.severity.word(),
         message: &diagnostic.message,
-        place: diagnostic.location.and_then(|location| place(positions, location)),
+        place: diagnostic.location.and_then(|location| file_location(positions, location)),
         path: diagnostic.path.as_deref(),
         labels: diagnostic.labels.iter().filter_map(|label| note(positions, label)).collect(),
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
-        sentences: diagnostic.said.iter().filter(|sentence| !sentence.gaps().is_empty()).map(said).collect(),
+        sentences: diagnostic.said.iter().filter(|sentence| !sentence.gaps().is_empty()).map(message_entry).collect(),
     }
 }
 
-fn said(sentence: &Sentence) -> Said<'_> {
-    Said { text: sentence, template: sentence.template(), gaps: sentence.gaps().iter().map(filling).collect() }
+fn message_entry(sentence: &Sentence) -> MessageEntry<'_> {
+    MessageEntry {
+        text: sentence,
+        template: sentence.template(),
+        gaps: sentence.gaps().iter().map(arg_entry).collect(),
+    }
 }
 
-fn filling(gap: &Gap) -> Filling<'_> {
-    match gap {
-        Gap::Text(text) => Filling::Text(text),
-        Gap::Sentence(inner) if inner.gaps().is_empty() => Filling::Text(inner),
-        Gap::Sentence(inner) => Filling::Sentence(said(inner)),
+fn arg_entry(arg: &Gap) -> ArgEntry<'_> {
+    match arg {
+        Gap::Text(text) => ArgEntry::Text(text),
+        Gap::Sentence(inner) if inner.gaps().is_empty() => ArgEntry::Text(inner),
+        Gap::Sentence(inner) => ArgEntry::Sentence(message_entry(inner)),
     }
 }
 
 fn note<'a>(positions: &Positions<'a>, label: &'a Label) -> Option<Note<'a>> {
-    Some(Note { place: place(positions, label.location)?, text: &label.text })
+    Some(Note { place: file_location(positions, label.location)?, text: &label.text })
 }
 
-fn place<'a>(positions: &Positions<'a>, location: Location) -> Option<FilePlace<'a>> {
+fn file_location<'a>(positions: &Positions<'a>, location: Location) -> Option<FilePlace<'a>> {
     let (file, Position { line, column }) = positions.get(Some(location))?;
     Some(FilePlace { file, line, column, offset: location.span.start, end: location.span.end })
 }
@@ -145,7 +149,7 @@ mod tests {
     use crate::diagnostic::source::Span;
 
     #[test]
-    fn absent_facts_are_absent_fields() {
+    fn unset_fields_are_omitted() {
         let bare: Diagnostics = Diagnostic::error(code::NOT_UTF8, "not text").into();
         assert_eq!(
             lines(&Sources::new(), &bare),
@@ -154,16 +158,16 @@ mod tests {
     }
 
     #[test]
-    fn places_are_lines_and_bytes() {
+    fn locations_have_lines_and_byte_offsets() {
         let mut sources = Sources::new();
         let source = sources.add("值.yaml", "中: 1\n中: 2\n");
         let (first, second) = (Span::new(0, 3), Span::new(7, 10));
-        let found: Diagnostics = Diagnostic::error(code::DUPLICATE_KEY, "twice")
+        let diagnostics: Diagnostics = Diagnostic::error(code::DUPLICATE_KEY, "twice")
             .at(Location { source, span: second })
             .label(Location { source, span: first }, "first")
             .path("中")
             .help("remove one")
             .into();
-        insta::assert_snapshot!(lines(&sources, &found), @r#"{"code":"RMQ002","name":"duplicate-key","severity":"error","message":"twice","file":"值.yaml","line":2,"column":1,"offset":7,"end":10,"path":"中","labels":[{"file":"值.yaml","line":1,"column":1,"offset":0,"end":3,"text":"first"}],"notes":[],"help":"remove one"}"#);
+        insta::assert_snapshot!(lines(&sources, &diagnostics), @r#"{"code":"RMQ002","name":"duplicate-key","severity":"error","message":"twice","file":"值.yaml","line":2,"column":1,"offset":7,"end":10,"path":"中","labels":[{"file":"值.yaml","line":1,"column":1,"offset":0,"end":3,"text":"first"}],"notes":[],"help":"remove one"}"#);
     }
 }

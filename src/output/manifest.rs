@@ -30,7 +30,7 @@ pub fn document(object: &Rendered) -> String {
 ///
 /// `TEMPLATE_FAILURE` if the rendered YAML of an object cannot be parsed.
 pub fn json(objects: &[Rendered]) -> Result<String, Diagnostics> {
-    let items = objects.iter().map(node).collect::<Result<Vec<Node>, Diagnostics>>()?;
+    let items = objects.iter().map(parse_object).collect::<Result<Vec<Node>, Diagnostics>>()?;
     let list = List { api_version: "v1", kind: "List", items };
     Ok(json::document(&list))
 }
@@ -48,15 +48,15 @@ fn name(object: &Rendered) -> String {
     }
 }
 
-fn node(object: &Rendered) -> Result<Node, Diagnostics> {
+fn parse_object(object: &Rendered) -> Result<Node, Diagnostics> {
     let source = Sources::new().add(object.template, String::new());
     let node = yaml::parse(source, &object.text, Span::new(0, object.text.len()), Duplicates::Refuse);
-    node.map_err(|found| found.iter().map(|found| unreadable(object, found)).collect())
+    node.map_err(|errors| errors.iter().map(|error| template_failure(object, error)).collect())
 }
 
 /// Wraps a parse error and drops its location, which points into generated text that the user has not seen.
-fn unreadable(object: &Rendered, found: &Diagnostic) -> Diagnostic {
-    let message = say!("the text of {}/{} is not read back: {}", object.kind, object.name, found.message);
+fn template_failure(object: &Rendered, error: &Diagnostic) -> Diagnostic {
+    let message = say!("the text of {}/{} is not read back: {}", object.kind, object.name, error.message);
     Diagnostic::error(code::TEMPLATE_FAILURE, message)
         .note(say!("it was made from the template `{}`", object.template))
         .help("report this as a defect of `rmq`; `-o yaml` prints the text as it is")
@@ -76,13 +76,13 @@ mod tests {
     use crate::output::files::testing::object;
 
     #[test]
-    fn names_are_those_of_kubectl() {
+    fn names_match_kubectl() {
         let objects = [object("v1", "Service", "web"), object("apps/v1", "StatefulSet", "web")];
         assert_eq!(names(&objects), "service/web\nstatefulset.apps/web\n");
     }
 
     #[test]
-    fn a_stream_names_the_templates() {
+    fn each_document_names_its_template() {
         let objects = [object("v1", "Service", "a"), object("v1", "Service", "b")];
         let want = "---\n# Source: rmq/templates/test.yaml\nname: a\n---\n# Source: rmq/templates/test.yaml\nname: b\n";
         assert_eq!(yaml(&objects), want);
@@ -90,10 +90,10 @@ mod tests {
     }
 
     #[test]
-    fn a_text_that_is_not_read_back_is_an_error_without_a_place() {
+    fn invalid_yaml_is_an_error_without_a_location() {
         let broken = Rendered { text: "a: [\n".into(), ..object("v1", "Service", "a") };
-        let found = json(&[broken]).unwrap_err();
-        assert!(found.iter().all(|found| found.location.is_none() && found.code == code::TEMPLATE_FAILURE));
+        let errors = json(&[broken]).unwrap_err();
+        assert!(errors.iter().all(|error| error.location.is_none() && error.code == code::TEMPLATE_FAILURE));
     }
 
     #[test]

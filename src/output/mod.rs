@@ -13,6 +13,8 @@ pub mod diagram;
 #[cfg(feature = "cli")]
 pub mod diff;
 mod escape;
+#[cfg(feature = "cli")]
+mod excerpt;
 pub mod files;
 #[cfg(feature = "cli")]
 mod free_text;
@@ -35,15 +37,13 @@ pub mod survival;
 #[cfg(feature = "cli")]
 pub mod text;
 mod translator;
-#[cfg(feature = "cli")]
-mod window;
 
 use crate::macros::words;
 pub(crate) use escape::one_line;
 
 #[cfg(feature = "cli")]
-fn with_help(found: &crate::diagnostic::Diagnostic) -> Vec<&str> {
-    std::iter::once(&found.message).chain(&found.help).map(String::as_str).collect()
+fn with_help(diagnostic: &crate::diagnostic::Diagnostic) -> Vec<&str> {
+    std::iter::once(&diagnostic.message).chain(&diagnostic.help).map(String::as_str).collect()
 }
 
 words! {

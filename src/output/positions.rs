@@ -7,20 +7,22 @@ use crate::diagnostic::source::{Location, Position, Sources, in_order};
 pub(super) struct Positions<'a> {
     sources: &'a Sources,
     /// Sorted by source and start offset.
-    known: Vec<(Location, Position)>,
+    resolved: Vec<(Location, Position)>,
 }
 
 impl<'a> Positions<'a> {
     pub(super) fn new(sources: &'a Sources, diagnostics: &Diagnostics) -> Self {
         let all: Vec<Location> = diagnostics
             .iter()
-            .flat_map(|found| found.location.into_iter().chain(found.labels.iter().map(|label| label.location)))
+            .flat_map(|diagnostic| {
+                diagnostic.location.into_iter().chain(diagnostic.labels.iter().map(|label| label.location))
+            })
             .collect();
-        let mut known: Vec<(Location, Position)> = Vec::with_capacity(all.len());
+        let mut resolved: Vec<(Location, Position)> = Vec::with_capacity(all.len());
         for location in in_order(all.iter().map(|location| key(*location))).into_iter().filter_map(|at| all.get(at)) {
             let text = sources.text(location.source);
             let offset = |location: &Location| text.floor_char_boundary(location.span.range().start);
-            let previous = known.last().filter(|(previous, _)| previous.source == location.source);
+            let previous = resolved.last().filter(|(previous, _)| previous.source == location.source);
             let (from, start) =
                 previous.map_or((0, Position { line: 1, column: 1 }), |(at, start)| (offset(at), *start));
             let between = text.get(from..offset(location)).unwrap_or_default();
@@ -30,15 +32,16 @@ impl<'a> Positions<'a> {
                 }
                 None => Position { column: start.column + between.chars().count(), ..start },
             };
-            known.push((*location, position));
+            resolved.push((*location, position));
         }
-        Self { sources, known }
+        Self { sources, resolved }
     }
 
     /// Returns the file name and position of a location, which must belong to one of the diagnostics.
     pub(super) fn get(&self, location: Option<Location>) -> Option<(&'a str, Position)> {
         let location = location?;
-        let (_, position) = self.known.get(self.known.partition_point(|(known, _)| key(*known) < key(location)))?;
+        let (_, position) =
+            self.resolved.get(self.resolved.partition_point(|(resolved, _)| key(*resolved) < key(location)))?;
         Some((&self.sources.get(location.source)?.name, *position))
     }
 }
@@ -54,7 +57,7 @@ mod tests {
     use crate::diagnostic::{Diagnostic, code};
 
     #[test]
-    fn positions_equal_those_that_are_counted_one_by_one() {
+    fn batch_positions_match_single_lookups() {
         let mut sources = Sources::new();
         let files = [sources.add("a", "ab\n\n中文: x\r\ny"), sources.add("b", "值: 1\n")];
         let at = |(source, start)| Location { source, span: Span::new(start, start + 1) };

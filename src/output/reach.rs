@@ -13,7 +13,7 @@ pub fn text(reach: &Reach, language: Language) -> String {
 /// Like [`text`], and adds the allowed traffic sources and the objects that the reason refers to.
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Said(", ", "、").text(language);
-    let sources: Vec<String> = answer.only_from.iter().map(|one| source(one, language)).collect();
+    let sources: Vec<String> = answer.only_from.iter().map(|source| source_label(source, language)).collect();
     let only =
         Said("works only from {}", "仅以下来源可以连接：{}").with(language, &[&one_line(&sources.join(separator))]);
     let mut text = verdict_lines(&answer.reach, Some(only.as_str()).filter(|_| !sources.is_empty()), language);
@@ -29,7 +29,7 @@ pub fn answer_text(answer: &Answer, language: Language) -> String {
     text + &requirements(&answer.reach, language)
 }
 
-fn source(source: &AllowedSource, language: Language) -> String {
+fn source_label(source: &AllowedSource, language: Language) -> String {
     match source {
         AllowedSource::Cidr { cidr, except } if except.is_empty() => cidr.clone(),
         AllowedSource::Cidr { cidr, except } => {
@@ -50,9 +50,11 @@ fn source(source: &AllowedSource, language: Language) -> String {
 
 /// Returns the verdict, or `restriction` in its place, with the reason and the remedy.
 fn verdict_lines(reach: &Reach, restriction: Option<&str>, language: Language) -> String {
-    let verdict = if reach.is_unsure { Said("may work", "不确定能否连接") } else { verdict(reach.verdict) };
+    let verdict =
+        if reach.is_unsure { Said("may work", "不确定能否连接") } else { verdict_label(reach.verdict) };
     let verdict = restriction.unwrap_or(verdict.text(language));
-    let mut text = Said("{}: {}\n", "{}：{}\n").with(language, &[whose(reach.position).text(language), verdict]);
+    let mut text =
+        Said("{}: {}\n", "{}：{}\n").with(language, &[position_label(reach.position).text(language), verdict]);
     text += &SENTENCE.with(language, &[Said(reach.reason, reach.reason_zh).text(language)]);
     let remedy = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Said(english, chinese).text(language));
     text.extend(remedy.map(|remedy| SENTENCE.with(language, &[remedy])));
@@ -63,7 +65,7 @@ fn requirements(reach: &Reach, language: Language) -> String {
     let servers = Some(reach.name_servers.join(";")).filter(|servers| !servers.is_empty());
     let (names, connections) = (reach.names.iter(), reach.connections.iter().map(connection));
     let mut text = section(SERVERS.text(language), servers.into_iter());
-    text += &section(NAMES.text(language), names.map(|one| name(one, language)));
+    text += &section(NAMES.text(language), names.map(|name| name_line(name, language)));
     text += &section(CONNECTIONS.text(language), connections);
     text + &section(GRPC.text(language), reach.grpc.iter().map(connection))
 }
@@ -74,7 +76,7 @@ const NAMES: Said = Said("Names that must resolve there:", "客户端须能解�
 const CONNECTIONS: Said = Said("TCP connections that must be let through:", "需要放行的 TCP 连接：");
 const GRPC: Said = Said("Clients that speak gRPC connect to:", "使用 gRPC 的客户端连接：");
 
-fn whose(position: Position) -> Said {
+fn position_label(position: Position) -> Said {
     match position {
         Position::SameNamespace => Said("Clients in the same namespace", "同一命名空间的客户端"),
         Position::OtherNamespace => Said("Clients in other namespaces", "其他命名空间的客户端"),
@@ -83,7 +85,7 @@ fn whose(position: Position) -> Said {
     }
 }
 
-fn verdict(verdict: Verdict) -> Said {
+fn verdict_label(verdict: Verdict) -> Said {
     match verdict {
         Verdict::Works => Said("works", "可以连接"),
         Verdict::WorksWithNames => Said("works once the names resolve", "名称能解析后即可连接"),
@@ -96,7 +98,7 @@ fn section(title: &str, lines: impl Iterator<Item = String>) -> String {
     if lines.is_empty() { lines } else { format!("\n{title}\n{lines}") }
 }
 
-fn name(name: &Name, language: Language) -> String {
+fn name_line(name: &Name, language: Language) -> String {
     let by = match name.by {
         Resolver::ClusterDns => Said("{} -> {}, by the cluster DNS, as it is", "{} -> {}，由集群 DNS 解析，无需配置"),
         Resolver::ToldClusterDns => {

@@ -12,21 +12,22 @@ use crate::yaml::Node;
 /// Returns the output `ResourceList`; `None` if the input is not a `ResourceList`, or if there are no results.
 ///
 /// On failure the items are unchanged, because the orchestrator discards them and reports only the results.
-pub fn resource_list(sources: &Sources, stream: SourceId, done: &Report<PostRendered>) -> Option<String> {
+pub fn resource_list(sources: &Sources, stream: SourceId, result: &Report<PostRendered>) -> Option<String> {
     let text = sources.text(stream);
     let list = documents::resource_list(stream, text)?;
     let objects: Vec<&Node> = list.items().iter().chain(list.function_config()).collect();
-    let mut entries: Vec<Entry> = done.diagnostics.iter().map(|found| finding(&objects, found)).collect();
-    if let Some(done) = &done.value {
-        entries.extend(done.expanded.iter().map(|one| expansion(&objects, one)));
-        entries.extend(done.objects.iter().flat_map(|object| changes(&objects, object)));
+    let mut entries: Vec<Entry> =
+        result.diagnostics.iter().map(|diagnostic| diagnostic_entry(&objects, diagnostic)).collect();
+    if let Some(result) = &result.value {
+        entries.extend(result.expanded.iter().map(|item| expansion_entry(&objects, item)));
+        entries.extend(result.objects.iter().flat_map(|object| change_entries(&objects, object)));
     }
     if entries.is_empty() {
         return None;
     }
     let results = serde_json::to_string(&entries).and_then(|json| serde_json::from_str::<Node>(&json)).ok()?;
-    match &done.value {
-        Some(done) => documents::with_results(&done.texts(text).collect::<String>(), results),
+    match &result.value {
+        Some(result) => documents::with_results(&result.texts(text).collect::<String>(), results),
         None => documents::with_results(text, results),
     }
 }
@@ -59,66 +60,71 @@ struct Tags {
 }
 
 /// Here and below, `nodes` holds the items of the list and its `functionConfig`.
-fn finding(all: &[&Node], found: &Diagnostic) -> Entry {
-    let more = found.notes.iter().chain(&found.help).map(|text| format!("; {}", one_line(text)));
-    let message = [one_line(&found.message)].into_iter().chain(more).collect();
-    let tags = Some(Tags { code: found.code.to_string(), name: found.code.name });
-    let entry = Entry { message, severity: found.severity.word(), tags, ..Entry::default() };
-    let holds = |at: Location, place: Location| {
-        at.source == place.source && at.span.start <= place.span.start && place.span.end <= at.span.end
+fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
+    let more = diagnostic.notes.iter().chain(&diagnostic.help).map(|text| format!("; {}", one_line(text)));
+    let message = [one_line(&diagnostic.message)].into_iter().chain(more).collect();
+    let tags = Some(Tags { code: diagnostic.code.to_string(), name: diagnostic.code.name });
+    let entry = Entry { message, severity: diagnostic.severity.word(), tags, ..Entry::default() };
+    let contains = |at: Location, inner: Location| {
+        at.source == inner.source && at.span.start <= inner.span.start && inner.span.end <= at.span.end
     };
-    match all.iter().find(|node| node.location.zip(found.location).is_some_and(|(at, place)| holds(at, place))) {
-        Some(node) => entry.about(&Identity::of(node), Some(node)).field(found.path.as_deref().map(full)),
+    match nodes
+        .iter()
+        .find(|node| node.location.zip(diagnostic.location).is_some_and(|(at, inner)| contains(at, inner)))
+    {
+        Some(node) => {
+            entry.with_resource(&Identity::of(node), Some(node)).field(diagnostic.path.as_deref().map(object_path))
+        }
         None => entry,
     }
 }
 
-fn expansion(all: &[&Node], expansion: &Expansion) -> Entry {
+fn expansion_entry(nodes: &[&Node], expansion: &Expansion) -> Entry {
     let objects = &expansion.objects;
-    let anew = expansion.anew.map(report::anew).unwrap_or_default();
-    let message = format!("expanded: {} objects: {}{anew}", objects.len(), objects.join(", "));
-    info(all, message, &expansion.identity)
+    let rewrite_note = expansion.anew.map(report::rewrite_note).unwrap_or_default();
+    let message = format!("expanded: {} objects: {}{rewrite_note}", objects.len(), objects.join(", "));
+    info(nodes, message, &expansion.identity)
 }
 
-fn changes(all: &[&Node], object: &Changed) -> Vec<Entry> {
-    let info = |message| info(all, message, &object.identity);
-    let anew = object.anew.map(report::anew).unwrap_or_default();
+fn change_entries(nodes: &[&Node], object: &Changed) -> Vec<Entry> {
+    let info = |message| info(nodes, message, &object.identity);
+    let rewrite_note = object.anew.map(report::rewrite_note).unwrap_or_default();
     let changes = object.changes.iter().map(|change| {
-        let before = report::shown(change.before.as_deref());
-        let after = report::shown(change.after.as_deref());
-        let cost = report::cost(change.effect);
-        let message = format!("changed by the pass {}: {before} -> {after}; {cost}{anew}", change.pass);
+        let before = report::display_value(change.before.as_deref());
+        let after = report::display_value(change.after.as_deref());
+        let effect = report::describe_effect(change.effect);
+        let message = format!("changed by the pass {}: {before} -> {after}; {effect}{rewrite_note}", change.pass);
         info(message).field(Some(one_line(&change.path)))
     });
     let added = object.added.iter().map(|added| {
         let new = one_line(&added.identity.to_string());
-        let cost = report::cost(added.effect);
-        info(format!("{new} added by the pass {}; {cost}", added.pass))
+        let effect = report::describe_effect(added.effect);
+        info(format!("{new} added by the pass {}; {effect}", added.pass))
     });
-    let left = report::left_alone(object).into_iter().map(|(why, passes)| {
-        let word = if passes.contains(',') { "passes" } else { "pass" };
-        info(format!("left alone by the {word} {passes}: {}", one_line(why)))
+    let skipped = report::skip_reasons(object).into_iter().map(|(why, passes)| {
+        let noun = if passes.contains(',') { "passes" } else { "pass" };
+        info(format!("left alone by the {noun} {passes}: {}", one_line(why)))
     });
-    changes.chain(added).chain(left).collect()
+    changes.chain(added).chain(skipped).collect()
 }
 
 /// Returns an entry of severity `info` that refers to an object.
-fn info(all: &[&Node], message: String, identity: &Identity) -> Entry {
-    let item = all.iter().copied().find(|node| Identity::of(node) == *identity);
-    Entry { message, severity: "info", ..Entry::default() }.about(identity, item)
+fn info(nodes: &[&Node], message: String, identity: &Identity) -> Entry {
+    let item = nodes.iter().copied().find(|node| Identity::of(node) == *identity);
+    Entry { message, severity: "info", ..Entry::default() }.with_resource(identity, item)
 }
 
 /// Converts a path in the values into a path in the object that contains them, by adding `spec.` if necessary.
-fn full(path: &str) -> String {
+fn object_path(path: &str) -> String {
     let is_field = |known: &&str| path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
     let is_full = ["apiVersion", "kind", "metadata", "spec", "functionConfig"].iter().any(is_field);
     if is_full { one_line(path) } else { format!("spec.{}", one_line(path)) }
 }
 
 impl Entry {
-    fn about(mut self, identity: &Identity, item: Option<&Node>) -> Self {
-        let is_whole = [&identity.api_version, &identity.kind, &identity.name].iter().all(|text| !text.is_empty());
-        self.resource_ref = is_whole.then(|| identity.clone());
+    fn with_resource(mut self, identity: &Identity, item: Option<&Node>) -> Self {
+        let is_complete = [&identity.api_version, &identity.kind, &identity.name].iter().all(|text| !text.is_empty());
+        self.resource_ref = is_complete.then(|| identity.clone());
         self.file = item.and_then(documents::file);
         self
     }

@@ -14,10 +14,11 @@ const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
 /// Returns the SARIF document. `about` returns the summary and the Markdown page of a code; GitHub requires both.
 pub(crate) fn log(sources: &Sources, diagnostics: &Diagnostics, about: impl Fn(&str) -> [String; 2]) -> String {
-    let rules: BTreeMap<String, &str> = diagnostics.iter().map(|one| (one.code.to_string(), one.code.name)).collect();
+    let rules: BTreeMap<String, &str> =
+        diagnostics.iter().map(|diagnostic| (diagnostic.code.to_string(), diagnostic.code.name)).collect();
     let rules: Vec<Value> = rules.iter().map(|(id, name)| rule(id, name, about(id))).collect();
     let positions = Positions::new(sources, diagnostics);
-    let results: Vec<Value> = diagnostics.iter().map(|one| result(&positions, one)).collect();
+    let results: Vec<Value> = diagnostics.iter().map(|diagnostic| result(&positions, diagnostic)).collect();
     let driver = json!({"name": "rmq", "version": env!("CARGO_PKG_VERSION"), "rules": rules});
     let run = json!({"tool": {"driver": driver}, "columnKind": "unicodeCodePoints", "results": results});
     document(&json!({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}))
@@ -35,10 +36,10 @@ fn result(positions: &Positions<'_>, diagnostic: &Diagnostic) -> Value {
         Severity::Error => "error",
     };
     let text = escape::sarif_message(&with_help(diagnostic));
-    let place = positions.get(diagnostic.location).map(|(name, start)| {
+    let location = positions.get(diagnostic.location).map(|(name, start)| {
         let region = json!({"startLine": start.line, "startColumn": start.column});
         json!({"physicalLocation": {"artifactLocation": {"uri": escape::uri(name)}, "region": region}})
     });
-    let places: Vec<Value> = place.into_iter().collect();
-    json!({"ruleId": diagnostic.code.to_string(), "level": level, "message": {"text": text}, "locations": places})
+    let locations: Vec<Value> = location.into_iter().collect();
+    json!({"ruleId": diagnostic.code.to_string(), "level": level, "message": {"text": text}, "locations": locations})
 }

@@ -21,10 +21,10 @@ const RESUME: Said = Said("producers resume after a pause", "写入中断一段�
 const STOP: Said = Said("producers cannot send until recovery", "恢复之前无法写入");
 
 const NO_BROKER_FAILS: Said = Said("no broker fails", "没有 Broker 故障");
-const KEPT: Said = Said("no acknowledged message is lost", "已确认的消息不丢失");
+const NO_LOSS: Said = Said("no acknowledged message is lost", "已确认的消息不丢失");
 const AT_RISK: Said = Said("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
-const WAIT: Said = Said("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
-const WAIT_AT_RISK: Said = Said("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
+const UNAVAILABLE: Said = Said("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
+const UNAVAILABLE_OR_LOST: Said = Said("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
 const LOST: Said = Said("acknowledged messages can be lost", "可能丢失已确认的消息");
 
 const VERDICT: Said = Said("{}: {}, and {}.", "{}：{}，{}。");
@@ -33,8 +33,8 @@ const ONLY_IF: Said = Said(" This holds only if {}.", "前提是：{}。");
 const ASSUMES: Said = Said(" This assumes that {}.", "此结论假定：{}。");
 
 const GROUP: Said = Said("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
-const ALIKE: Said = Said("{} and {} other groups", "{} 等 {} 组");
-const ONE_ALIKE: Said = Said("{} and {} other group", "{} 等 {} 组");
+const OTHER_GROUPS: Said = Said("{} and {} other groups", "{} 等 {} 组");
+const ONE_OTHER_GROUP: Said = Said("{} and {} other group", "{} 等 {} 组");
 const WORST_NODES: Said = Said("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
 const PENDING: Said = Said(
     "These Pods stay Pending until a node is uncordoned: {}.",
@@ -50,7 +50,8 @@ const ASSUMPTIONS: Said = Said("\nAssumptions:\n", "\n假设：\n");
 
 /// Returns the outcome of each failure, followed by all assumptions. The first line is the first verdict.
 pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
-    let texts: Vec<String> = answers.iter().map(|(loss, assessment)| answer(loss, assessment, language)).collect();
+    let texts: Vec<String> =
+        answers.iter().map(|(loss, assessment)| assessment_text(loss, assessment, language)).collect();
     let mut text = texts.join("\n") + ASSUMPTIONS.text(language);
     let mut listed: Vec<&Assumption> = Vec::new();
     for assumption in answers.iter().flat_map(|(_, assessment)| &assessment.assumptions) {
@@ -64,39 +65,43 @@ pub fn report(answers: &[(&Loss, &Assessment)], language: Language) -> String {
 
 /// Returns the outcome of one failure. Unlike [`report`], it omits the assumptions and the length of the pause.
 pub fn text(loss: &Loss, outcome: &Outcome, language: Language) -> String {
-    [verdict(loss, outcome, None, language)].into_iter().chain(details(outcome, language)).fold(String::new(), append)
+    [verdict(loss, outcome, None, language)]
+        .into_iter()
+        .chain(details(outcome, language))
+        .fold(String::new(), append_line)
 }
 
 /// Appends a line; all but the first are indented.
-fn append(mut text: String, line: impl AsRef<str>) -> String {
+fn append_line(mut text: String, line: impl AsRef<str>) -> String {
     let indent = if text.is_empty() { "" } else { "  " };
     text.extend([indent, line.as_ref(), "\n"]);
     text
 }
 
-fn answer(loss: &Loss, assessment: &Assessment, language: Language) -> String {
+fn assessment_text(loss: &Loss, assessment: &Assessment, language: Language) -> String {
     let outcome = assessment.outcome();
     let mut first = verdict(loss, outcome, Some(assessment), language);
     let conditions: Vec<String> =
-        assessment.assumptions.iter().filter_map(|one| assumptions::condition(one, language)).collect();
+        assessment.assumptions.iter().filter_map(|assumption| assumptions::condition(assumption, language)).collect();
     if !conditions.is_empty() {
-        let frame = if outcome.is_survived() { ONLY_IF } else { ASSUMES };
-        first += &frame.with(language, &[&clauses(&conditions, language)]);
+        let template = if outcome.is_survived() { ONLY_IF } else { ASSUMES };
+        first += &template.with(language, &[&join_clauses(&conditions, language)]);
     }
-    let about =
-        |said: Said, names: &[String]| (!names.is_empty()).then(|| said.with(language, &[&list(names, language)]));
+    let with_names = |template: Said, names: &[String]| {
+        (!names.is_empty()).then(|| template.with(language, &[&join_names(names, language)]))
+    };
     let mut lines = vec![first];
-    lines.extend(about(WORST_NODES, &assessment.worst_nodes));
+    lines.extend(with_names(WORST_NODES, &assessment.worst_nodes));
     lines.extend(details(outcome, language));
     lines.extend(assessment.causes.iter().map(|why| cause(*why).text(language).to_owned()));
-    lines.extend(about(PENDING, &assessment.pending));
+    lines.extend(with_names(PENDING, &assessment.pending));
     if outcome.sending == Sending::GoesOn && outcome.pause > 0 {
         lines.push(if assessment.is_pause_measured { MEASURED } else { NOT_MEASURED }.text(language).to_owned());
     }
-    lines.into_iter().fold(String::new(), append)
+    lines.into_iter().fold(String::new(), append_line)
 }
 
-fn clauses(clauses: &[String], language: Language) -> String {
+fn join_clauses(clauses: &[String], language: Language) -> String {
     match (language, clauses) {
         (Language::English, [rest @ .., last]) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
         _ => clauses.join("；"),
@@ -112,22 +117,23 @@ fn verdict(loss: &Loss, outcome: &Outcome, assessment: Option<&Assessment>, lang
     };
     let risks = assessment.map_or_else(Vec::new, risks);
     let messages = match (outcome.messages, risks.is_empty()) {
-        (Messages::Kept, true) => KEPT,
+        (Messages::Kept, true) => NO_LOSS,
         (Messages::Kept, false) if outcome.spares_brokers() => NO_BROKER_FAILS,
         (Messages::Kept, false) => AT_RISK,
-        (Messages::Wait, true) => WAIT,
-        (Messages::Wait, false) => WAIT_AT_RISK,
+        (Messages::Wait, true) => UNAVAILABLE,
+        (Messages::Wait, false) => UNAVAILABLE_OR_LOST,
         (Messages::Lost, _) => LOST,
     };
     let failure = match loss {
         Loss::OneNode => ONE_NODE.with(language, &[]),
         Loss::TwoNodes => TWO_NODES.with(language, &[]),
         Loss::Named(names) => {
-            (if names.len() == 1 { ONE_NAMED } else { NAMED }).with(language, &[&list(names, language)])
+            (if names.len() == 1 { ONE_NAMED } else { NAMED }).with(language, &[&join_names(names, language)])
         }
     };
     let sending = sending.with(language, &[&outcome.pause.to_string()]);
-    let verdict = VERDICT.with(language, &[&failure, &sending, &messages.with(language, &[&list(&risks, language)])]);
+    let verdict =
+        VERDICT.with(language, &[&failure, &sending, &messages.with(language, &[&join_names(&risks, language)])]);
     let is_cut_off = !outcome.cut_off.is_empty() && outcome.sending == Sending::GoesOn;
     verdict + if is_cut_off { BUT_CUT_OFF.text(language) } else { "" }
 }
@@ -137,36 +143,37 @@ fn risks(assessment: &Assessment) -> Vec<String> {
 }
 
 fn details(outcome: &Outcome, language: Language) -> impl Iterator<Item = String> {
-    let groups = outcome.groups.iter().map(move |fate| group(fate, language));
+    let groups = outcome.groups.iter().map(move |outcome| group(outcome, language));
     groups.chain(outcome.cut_off.iter().map(move |why| cut_off(*why).text(language).to_owned()))
 }
 
-fn group(fate: &Fate, language: Language) -> String {
-    let (left, brokers) = (fate.left.to_string(), fate.brokers.to_string());
+fn group(outcome: &Fate, language: Language) -> String {
+    let (remaining, brokers) = (outcome.left.to_string(), outcome.brokers.to_string());
     // The English text counts the other groups, and the Chinese text counts all of them.
-    let others = if language == Language::English { fate.count.saturating_sub(1) } else { fate.count }.to_string();
-    let first = list(std::slice::from_ref(&fate.group), language);
-    let name = match fate.count {
+    let others =
+        if language == Language::English { outcome.count.saturating_sub(1) } else { outcome.count }.to_string();
+    let first = join_names(std::slice::from_ref(&outcome.group), language);
+    let name = match outcome.count {
         1 => first,
-        2 => ONE_ALIKE.with(language, &[&first, &others]),
-        _ => ALIKE.with(language, &[&first, &others]),
+        2 => ONE_OTHER_GROUP.with(language, &[&first, &others]),
+        _ => OTHER_GROUPS.with(language, &[&first, &others]),
     };
-    GROUP.with(language, &[&name, &left, &brokers, reason(fate.reason).text(language)])
+    GROUP.with(language, &[&name, &remaining, &brokers, reason(outcome.reason).text(language)])
 }
 
 /// The maximum number of names in one list.
-const MOST_NAMES: usize = 6;
+const MAX_NAMES: usize = 6;
 
 /// Joins names into a list, and escapes their control characters.
-fn list(names: &[String], language: Language) -> String {
+fn join_names(names: &[String], language: Language) -> String {
     let mut text = String::new();
-    for (number, name) in names.iter().take(MOST_NAMES).enumerate() {
+    for (number, name) in names.iter().take(MAX_NAMES).enumerate() {
         if number > 0 {
             text += if number + 1 == names.len() { Said(" and ", " 和 ") } else { Said(", ", "、") }.text(language);
         }
         text += &one_line(name);
     }
-    if names.len() > MOST_NAMES {
+    if names.len() > MAX_NAMES {
         text += &Said(", … ({} in all)", "……（共 {} 个）").with(language, &[&names.len().to_string()]);
     }
     text
@@ -247,13 +254,13 @@ fn cut_off(why: CutOff) -> Said {
 }
 
 #[derive(Serialize)]
-struct Answer<'a> {
+struct OutcomeEntry<'a> {
     survived: bool,
     #[serde(flatten)]
     outcome: &'a Outcome,
 }
 
-impl<'a> Answer<'a> {
+impl<'a> OutcomeEntry<'a> {
     fn new(outcome: &'a Outcome) -> Self {
         Self { survived: outcome.is_survived(), outcome }
     }
@@ -261,7 +268,7 @@ impl<'a> Answer<'a> {
 
 /// Returns JSON: the fields of [`Outcome`], with `survived`.
 pub fn json(outcome: &Outcome) -> String {
-    json::document(&Answer::new(outcome))
+    json::document(&OutcomeEntry::new(outcome))
 }
 
 /// Returns the fields of [`json()`], followed by the causes and assumptions of the outcome.
@@ -270,7 +277,7 @@ pub fn report_json(assessment: &Assessment) -> String {
     #[serde(rename_all = "camelCase")]
     struct Report<'a> {
         #[serde(flatten)]
-        answer: Answer<'a>,
+        answer: OutcomeEntry<'a>,
         conditional: bool,
         pause_measured: bool,
         loss_causes: &'a [Cause],
@@ -293,7 +300,7 @@ pub fn report_json(assessment: &Assessment) -> String {
     };
     let entries: Vec<Entry<'_>> = assessment.assumptions.iter().map(entry).collect();
     json::document(&Report {
-        answer: Answer::new(assessment.outcome()),
+        answer: OutcomeEntry::new(assessment.outcome()),
         conditional: entries.iter().any(|entry| entry.condition),
         pause_measured: assessment.is_pause_measured,
         loss_causes: &assessment.causes,

@@ -5,7 +5,7 @@ use std::ops::Range;
 use annotate_snippets::{Annotation, AnnotationKind, Element, Group, Level, Origin, Renderer, Snippet};
 
 use super::free_text::FreeText;
-use super::{one_line, window};
+use super::{excerpt, one_line};
 use crate::diagnostic::redact;
 use crate::diagnostic::source::{Location, Source, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
@@ -38,28 +38,28 @@ const FIELD: Said = Said("the field is `{}`", "字段为 `{}`");
 /// Returns the diagnostics in order, each followed by an empty line.
 pub fn blocks(context: Context<'_>, diagnostics: &Diagnostics, colour: Colour) -> String {
     let mut secrets = context.secrets.to_vec();
-    secrets.extend(found_in_texts(context.sources, diagnostics));
+    secrets.extend(detect_secrets(context.sources, diagnostics));
     let context = Context { secrets: &secrets, ..context };
     diagnostics.iter().map(|diagnostic| block(context, diagnostic, colour)).collect()
 }
 
 /// Finds secrets in the sources that excerpts will show. The search is textual, because a source may not parse.
-fn found_in_texts(sources: &Sources, diagnostics: &Diagnostics) -> Vec<Location> {
-    let mut shown: Vec<SourceId> = Vec::new();
+fn detect_secrets(sources: &Sources, diagnostics: &Diagnostics) -> Vec<Location> {
+    let mut excerpted: Vec<SourceId> = Vec::new();
     for diagnostic in diagnostics.iter().filter(|diagnostic| !diagnostic.secret) {
-        let places = diagnostic.location.into_iter().chain(diagnostic.labels.iter().map(|label| label.location));
-        for source in places.map(|place| place.source) {
-            if !shown.contains(&source) {
-                shown.push(source);
+        let locations = diagnostic.location.into_iter().chain(diagnostic.labels.iter().map(|label| label.location));
+        for source in locations.map(|location| location.source) {
+            if !excerpted.contains(&source) {
+                excerpted.push(source);
             }
         }
     }
     let secrets = |source: SourceId| {
         let text = sources.text(source);
-        let place = move |secret: Range<usize>| Location { source, span: Span::new(secret.start, secret.end) };
-        redact::places(text, redact::Text::Lines).into_iter().map(place)
+        let location = move |secret: Range<usize>| Location { source, span: Span::new(secret.start, secret.end) };
+        redact::places(text, redact::Text::Lines).into_iter().map(location)
     };
-    shown.into_iter().flat_map(secrets).collect()
+    excerpted.into_iter().flat_map(secrets).collect()
 }
 
 fn block(context: Context<'_>, diagnostic: &Diagnostic, colour: Colour) -> String {
@@ -74,7 +74,7 @@ fn group<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Group<'a> {
     let title = level(diagnostic.severity).primary_title(one_line(&diagnostic.message)).id(diagnostic.code.to_string());
     let field = diagnostic.path.iter().filter(|path| !is_named(&diagnostic.message, path));
     Group::with_title(title)
-        .elements(places(context, diagnostic))
+        .elements(location_elements(context, diagnostic))
         .elements(field.map(|path| Level::NOTE.message(FIELD.with(context.language, &[one_line(path).as_ref()]))))
         .elements(diagnostic.notes.iter().map(|note| Level::NOTE.message(one_line(note))))
         .elements(diagnostic.help.iter().map(|help| Level::HELP.message(one_line(help))))
@@ -95,17 +95,17 @@ fn level(severity: Severity) -> Level<'static> {
 }
 
 /// Returns one excerpt for the primary location and nearby labels, and one for each distant label.
-fn places<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Vec<Element<'a>> {
+fn location_elements<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Vec<Element<'a>> {
     let main = diagnostic.location.map(|location| (location, None));
     let labels = diagnostic.labels.iter().map(|label| (label.location, Some(label.text.as_str())));
-    let mut windows: Vec<Vec<Mark<'a>>> = Vec::new();
+    let mut excerpts: Vec<Vec<Mark<'a>>> = Vec::new();
     for mark in main.into_iter().chain(labels) {
-        match windows.first_mut().filter(|window| is_near(context.sources, window[0].0, mark.0)) {
+        match excerpts.first_mut().filter(|excerpt| is_near(context.sources, excerpt[0].0, mark.0)) {
             Some(first) => first.push(mark),
-            None => windows.push(vec![mark]),
+            None => excerpts.push(vec![mark]),
         }
     }
-    windows.iter().flat_map(|marks| shown(context, marks, diagnostic)).collect()
+    excerpts.iter().flat_map(|marks| excerpt_elements(context, marks, diagnostic)).collect()
 }
 
 /// A location with its label text. The primary location has no text.
@@ -113,31 +113,31 @@ type Mark<'a> = (Location, Option<&'a str>);
 
 fn is_near(sources: &Sources, main: Location, other: Location) -> bool {
     main.source == other.source
-        && sources.get(main.source).is_some_and(|source| window::near(source, main.span, other.span))
+        && sources.get(main.source).is_some_and(|source| excerpt::fit_together(source, main.span, other.span))
 }
 
 /// Renders marks in one source as an excerpt, or as bare positions if the lines are secret or cannot be shown.
-fn shown<'a>(context: Context<'a>, marks: &[Mark<'a>], diagnostic: &Diagnostic) -> Vec<Element<'a>> {
+fn excerpt_elements<'a>(context: Context<'a>, marks: &[Mark<'a>], diagnostic: &Diagnostic) -> Vec<Element<'a>> {
     let source = marks.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
     let Some((id, source)) = source else { return Vec::new() };
-    let secrets = context.secrets.iter().filter(|place| place.source == id);
-    let secrets: Vec<Span> = secrets.map(|place| place.span).collect();
+    let secrets = context.secrets.iter().filter(|secret| secret.source == id);
+    let secrets: Vec<Span> = secrets.map(|secret| secret.span).collect();
     let spans: Vec<Span> = marks.iter().map(|(location, _)| location.span).collect();
     let free_text = FreeText::new(diagnostic);
-    match window::window(source, &spans, &secrets, &|before, line| free_text.hidden(before, line)) {
-        Some(window) if !diagnostic.secret => {
-            let places = marks.iter().zip(window.places).map(|((_, text), place)| annotation(*text, place));
-            let snippet = Snippet::source(window.text).line_start(window.first_line).annotations(places);
+    match excerpt::extract(source, &spans, &secrets, &|before, line| free_text.hidden(before, line)) {
+        Some(excerpt) if !diagnostic.secret => {
+            let annotations = marks.iter().zip(excerpt.ranges).map(|((_, text), range)| annotation(*text, range));
+            let snippet = Snippet::source(excerpt.text).line_start(excerpt.first_line).annotations(annotations);
             vec![snippet.path(one_line(&source.name)).into()]
         }
         _ => marks.iter().flat_map(|mark| position(source, mark)).collect(),
     }
 }
 
-fn annotation(text: Option<&str>, place: Range<usize>) -> Annotation<'_> {
+fn annotation(text: Option<&str>, range: Range<usize>) -> Annotation<'_> {
     match text {
-        Some(text) => AnnotationKind::Context.span(place).label(one_line(text)),
-        None => AnnotationKind::Primary.span(place),
+        Some(text) => AnnotationKind::Context.span(range).label(one_line(text)),
+        None => AnnotationKind::Primary.span(range),
     }
 }
 
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_finding_shows_its_line_and_the_way_out() {
+    fn a_diagnostic_shows_its_line_and_help() {
         let mut sources = Sources::new();
         let place = at(&mut sources, "values.yaml", "mode: dledger\n\nbrokr:\n  port: 1\n", "brokr");
         let found = Diagnostic::error(code::UNKNOWN_KEY, "unknown key `brokr`").at(place);
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_stand_where_they_belong() {
+    fn distant_labels_get_their_own_excerpt() {
         let mut sources = Sources::new();
         let text = format!("a: 1\nb: 2\n{}a: 3\n", "# x\n".repeat(40));
         let source = sources.add("values.yaml", text.clone());
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_place_there_is_still_a_message_and_help() {
+    fn a_diagnostic_without_location_shows_message_and_help() {
         let found = Diagnostic::error(code::UNREADABLE_FILE, "cannot read `x`").help("check the path");
         assert_snapshot!(plain(&Sources::new(), found));
     }

@@ -23,20 +23,20 @@ Examples:
 
 The program sends messages and waits until it has received them all: a test of your connection, and code to start from.
 java-grpc, go-grpc, python and node use gRPC, which needs proxy.enabled: true.",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let languages: Vec<&str> = code::ALL.iter().map(|language| language.word).collect();
     let language = "Programming language; spring is Java with Spring Boot";
     let from = "Where the program runs";
-    let folder = "Write the files into this folder instead of stdout";
-    inputs::grammar(command).args([
+    let directory = "Write the files into this folder instead of stdout";
+    inputs::define(command).args([
         flags::choice("lang", "LANGUAGE", &languages, language).required(true),
         flags::choice("from", "POSITION", Position::WORDS, from).required(true),
-        paths::filled(flags::option("output-dir", "DIR", folder)),
+        paths::output_directory(flags::option("output-dir", "DIR", directory)),
         flags::option("file", "NAME", "Print only this file, e.g. main.go").conflicts_with("output-dir"),
     ])
 }
@@ -47,22 +47,22 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let position = text(matches, "from").and_then(Position::parse);
     // clap has already validated both values.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
-    let files = session.take(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
+    let files = session.check(cluster.and_then(|cluster| code::program(&cluster, language, position)))?;
     match (matches.get_one::<PathBuf>("output-dir"), text(matches, "file")) {
-        (Some(folder), _) => write(folder, files),
-        (None, Some(name)) => print_one(&files, name),
+        (Some(directory), _) => write(directory, files),
+        (None, Some(name)) => print_file(&files, name),
         (None, None) => {
             io::write_stdout_in_pieces(files.iter().flat_map(|file| ["==> ", file.name, " <==\n", &file.text, "\n"]))
         }
     }
 }
 
-fn write(folder: &Path, files: Vec<File>) -> Result<(), Diagnostics> {
+fn write(directory: &Path, files: Vec<File>) -> Result<(), Diagnostics> {
     let file = |File { name, text }| ManifestFile { name: name.to_owned(), text };
-    io::write_new(folder, &files.into_iter().map(file).collect::<Vec<_>>())
+    io::write_new_files(directory, &files.into_iter().map(file).collect::<Vec<_>>())
 }
 
-fn print_one(files: &[File], name: &str) -> Result<(), Diagnostics> {
+fn print_file(files: &[File], name: &str) -> Result<(), Diagnostics> {
     if let Some(file) = files.iter().find(|file| file.name == name) {
         return io::write_stdout(&file.text);
     }

@@ -11,27 +11,27 @@ use crate::render::Component;
 
 pub(crate) const NAME: &str = "__complete";
 
-const FILES: &str = ":0\n";
-const NOTHING_ELSE: &str = ":4\n";
-const FOLDERS: &str = ":16\n";
+const DIRECTIVE_FILES: &str = ":0\n";
+const DIRECTIVE_NO_FILES: &str = ":4\n";
+const DIRECTIVE_DIRECTORIES: &str = ":16\n";
 
 /// Returns the completions for the last argument.
-pub(crate) fn answer(mut grammar: Command, words: &[OsString]) -> String {
-    grammar.build();
+pub(crate) fn completions(mut definition: Command, words: &[OsString]) -> String {
+    definition.build();
     let words: Vec<String> = words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
-    let (part, before) = words.split_last().map_or(("", &[][..]), |(part, before)| (part.as_str(), before));
-    let current = before.iter().fold(&grammar, |command, word| command.find_subcommand(word).unwrap_or(command));
+    let (prefix, before) = words.split_last().map_or(("", &[][..]), |(prefix, before)| (prefix.as_str(), before));
+    let current = before.iter().fold(&definition, |command, word| command.find_subcommand(word).unwrap_or(command));
     // For `--flag=value`, cobra's shell scripts add `--flag=` to each candidate themselves.
-    if part.starts_with('-')
-        && let Some((flag, part)) = part.split_once('=')
+    if prefix.starts_with('-')
+        && let Some((flag, prefix)) = prefix.split_once('=')
     {
-        return find_flag(current, flag).map_or(NOTHING_ELSE.to_owned(), |arg| values(arg, part));
+        return find_flag(current, flag).map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| values(arg, prefix));
     }
     match before.last().and_then(|flag| find_flag(current, flag)) {
-        Some(arg) => values(arg, part),
-        None if part.starts_with('-') => flags(current, part),
-        None if current.has_subcommands() => subcommands(current, part),
-        None => positional(current, part),
+        Some(arg) => values(arg, prefix),
+        None if prefix.starts_with('-') => flags(current, prefix),
+        None if current.has_subcommands() => subcommands(current, prefix),
+        None => positional(current, prefix),
     }
 }
 
@@ -44,10 +44,10 @@ fn find_flag<'a>(command: &'a Command, word: &str) -> Option<&'a Arg> {
     command.get_arguments().find(|arg| arg.get_action().takes_values() && named(arg))
 }
 
-fn flags(command: &Command, part: &str) -> String {
-    let shown = command.get_arguments().filter(|arg| !arg.is_hide_set());
-    let named = shown.filter_map(|arg| Some((format!("--{}", arg.get_long()?), first_sentence(arg))));
-    choices(named, part) + NOTHING_ELSE
+fn flags(command: &Command, prefix: &str) -> String {
+    let visible = command.get_arguments().filter(|arg| !arg.is_hide_set());
+    let named = visible.filter_map(|arg| Some((format!("--{}", arg.get_long()?), first_sentence(arg))));
+    candidates(named, prefix) + DIRECTIVE_NO_FILES
 }
 
 fn first_sentence(arg: &Arg) -> String {
@@ -56,20 +56,20 @@ fn first_sentence(arg: &Arg) -> String {
     short.split(". ").next().unwrap_or_default().to_owned()
 }
 
-fn subcommands(command: &Command, part: &str) -> String {
+fn subcommands(command: &Command, prefix: &str) -> String {
     let about = |command: &Command| command.get_about().map(ToString::to_string).unwrap_or_default();
-    choices(command.get_subcommands().map(|command| (command.get_name().to_owned(), about(command))), part)
-        + NOTHING_ELSE
+    candidates(command.get_subcommands().map(|command| (command.get_name().to_owned(), about(command))), prefix)
+        + DIRECTIVE_NO_FILES
 }
 
-fn positional(command: &Command, part: &str) -> String {
-    command.get_positionals().last().map_or(NOTHING_ELSE.to_owned(), |arg| values(arg, part))
+fn positional(command: &Command, prefix: &str) -> String {
+    command.get_positionals().last().map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| values(arg, prefix))
 }
 
-fn values(arg: &Arg, part: &str) -> String {
+fn values(arg: &Arg, prefix: &str) -> String {
     match arg.get_value_hint() {
-        ValueHint::FilePath | ValueHint::AnyPath | ValueHint::ExecutablePath => return FILES.to_owned(),
-        ValueHint::DirPath => return FOLDERS.to_owned(),
+        ValueHint::FilePath | ValueHint::AnyPath | ValueHint::ExecutablePath => return DIRECTIVE_FILES.to_owned(),
+        ValueHint::DirPath => return DIRECTIVE_DIRECTORIES.to_owned(),
         _ => {}
     }
     let known = arg.get_possible_values().into_iter().map(|value| value.get_name().to_owned());
@@ -77,12 +77,12 @@ fn values(arg: &Arg, part: &str) -> String {
     if arg.get_id() == "only" {
         names.extend(Component::words().map(str::to_owned));
     }
-    choices(names.into_iter().map(|name| (name, String::new())), part) + NOTHING_ELSE
+    candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
 }
 
-fn choices(all: impl Iterator<Item = (String, String)>, part: &str) -> String {
-    let fitting = all.filter(|(name, _)| name.starts_with(part));
+fn candidates(all: impl Iterator<Item = (String, String)>, prefix: &str) -> String {
+    let matching = all.filter(|(name, _)| name.starts_with(prefix));
     let line =
         |(name, about): (String, String)| if about.is_empty() { name + "\n" } else { format!("{name}\t{about}\n") };
-    fitting.map(line).collect()
+    matching.map(line).collect()
 }

@@ -22,15 +22,15 @@ Examples:
 To complete `kubectl rmq`, kubectl 1.26 and later runs the file kubectl_complete-rmq from your PATH:
   kubectl rmq completion kubectl > ~/.local/bin/kubectl_complete-rmq
   chmod +x ~/.local/bin/kubectl_complete-rmq",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
 /// kubectl passes the arguments after the plugin name, and expects completions in cobra's protocol.
 const KUBECTL: &str = "#!/bin/sh\nexec kubectl rmq __complete \"$@\"\n";
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let shells = ["bash", "zsh", "fish", "powershell", "kubectl"];
     let shell = Arg::new("shell").value_name("SHELL").required(true).value_parser(shells);
     command.arg(shell.help("Your shell, or kubectl for `kubectl rmq`"))

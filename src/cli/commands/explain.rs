@@ -20,9 +20,9 @@ Examples:
   {program} explain RMQ601
   {program} explain brokerIP1
   {program} explain broker.conf haListenPort --version 4.9.7",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
 const FILES: [(&str, ConfigFile); 4] = [
@@ -32,22 +32,22 @@ const FILES: [(&str, ConfigFile); 4] = [
     ("rmq-proxy.json", ConfigFile::Proxy),
 ];
 
-fn grammar(command: Command) -> Command {
-    let words = Arg::new("word").value_name("CODE|KEY").num_args(1..=2).required(true);
+fn define(command: Command) -> Command {
+    let arguments = Arg::new("word").value_name("CODE|KEY").num_args(1..=2).required(true);
     let version = "Version of RocketMQ; default: the newest that is known";
     command.args([
-        words.help("A code such as RMQ601, a rule name, or a config key, optionally preceded by its file name"),
+        arguments.help("A code such as RMQ601, a rule name, or a config key, optionally preceded by its file name"),
         flags::option("version", "VERSION", version),
     ])
 }
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
-    let (words, language) = (texts(matches, "word"), io::language());
-    let about = match words.as_slice() {
-        [file, key] => about_key(&[wanted_file(file)?], key, version(matches)?, language)?,
+    let (arguments, language) = (texts(matches, "word"), io::language());
+    let about = match arguments.as_slice() {
+        [file, key] => explain_key(&[parse_file(file)?], key, version(matches)?, language)?,
         [word] => match pages::about(word, language) {
             Some(page) => page,
-            None => about_key(&FILES, word, version(matches)?, language)?,
+            None => explain_key(&FILES, word, version(matches)?, language)?,
         },
         _ => String::new(),
     };
@@ -56,20 +56,20 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
 
 fn version(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
     let Some(text) = text(matches, "version") else { return Ok(None) };
-    let wrong = || Diagnostic::error(code::INVALID_VALUE, say!("`{}` is no version of RocketMQ", text));
-    Version::parse(text).map(Some).ok_or_else(|| wrong().help("write three numbers, such as `5.5.0`").into())
+    let invalid = || Diagnostic::error(code::INVALID_VALUE, say!("`{}` is no version of RocketMQ", text));
+    Version::parse(text).map(Some).ok_or_else(|| invalid().help("write three numbers, such as `5.5.0`").into())
 }
 
-fn wanted_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
-    FILES.into_iter().find(|(own, _)| *own == name).ok_or_else(|| {
-        let names = FILES.map(|(own, _)| format!("`{own}`")).join(", ");
+fn parse_file(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
+    FILES.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
+        let names = FILES.map(|(known, _)| format!("`{known}`")).join(", ");
         let message = say!("`{}` is no config file of RocketMQ", name);
         Diagnostic::error(code::INVALID_VALUE, message).help(say!("name one of {}", names)).into()
     })
 }
 
 /// Describes the config key `name` for each of the files that has it.
-fn about_key(
+fn explain_key(
     files: &[(&str, ConfigFile)],
     name: &str,
     version: Option<Version>,
@@ -82,9 +82,9 @@ fn about_key(
     let mut out = String::new();
     for (file, kind) in files {
         let known = table.and_then(|table| table.key(*kind, name));
-        let ever = || Table::all().filter_map(|table| table.key(*kind, name)).last();
-        if let Some(key) = known.or_else(ever) {
-            out += &described(file, *kind, &key, known.and(table), language);
+        let in_any_version = || Table::all().filter_map(|table| table.key(*kind, name)).last();
+        if let Some(key) = known.or_else(in_any_version) {
+            out += &describe_key(file, *kind, &key, known.and(table), language);
             if kind == &ConfigFile::Broker {
                 break;
             }
@@ -94,19 +94,19 @@ fn about_key(
         return Ok(out);
     }
     let all = table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, kind)| table.keys(*kind)));
-    let found =
+    let error =
         Diagnostic::error(code::INVALID_VALUE, say!("`{}` is neither a code nor a config key of RocketMQ", name));
-    let near = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_name(name));
+    let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_name(name));
     let examples = || say!("give a code (`RMQ510`), a rule name (`loopback-address`) or a config key (`brokerIP1`)");
-    Err(found.help(near.map_or_else(examples, Sentence::suggestion)).into())
+    Err(error.help(suggestion.map_or_else(examples, Sentence::suggestion)).into())
 }
 
-fn described(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
+fn describe_key(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
     let mut lines = vec![format!("{} ({file})", key.name)];
     if let Some([english, chinese]) = keys::about(key.name) {
         lines.push(Said(english, chinese).text(language).to_owned());
     }
-    let of = match key.kind {
+    let value_type = match key.kind {
         KeyType::Bool => Said("true or false", "true 或 false").text(language).to_owned(),
         KeyType::Int | KeyType::Long => Said("a whole number", "整数").text(language).to_owned(),
         KeyType::Double => Said("a number", "数字").text(language).to_owned(),
@@ -118,13 +118,13 @@ fn described(file: &str, kind: ConfigFile, key: &Key, table: Option<Table>, lang
         DefaultValue::Value(text) => text,
         DefaultValue::Computed => Said("from the machine", "取自机器").text(language),
     };
-    let end = |version: Option<Version>| version.map(|it| it.to_string()).unwrap_or_default();
+    let end = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
     let versions = keys::versions_with(kind, key.name).into_iter().map(|range| match (range.first, range.last) {
         (None, None) => Said("all that are known", "所有已知版本").text(language).to_owned(),
         (first, last) => format!("{} – {}", end(first), end(last)),
     });
     let versions: Vec<String> = versions.collect();
-    lines.push(Said("value: {}", "值: {}").with(language, &[&of]));
+    lines.push(Said("value: {}", "值: {}").with(language, &[&value_type]));
     if let Some(table) = table {
         let line = Said("default in {}: {}", "默认值，版本 {}: {}");
         lines.push(line.with(language, &[&table.version().to_string(), default]));

@@ -9,13 +9,13 @@ pub(crate) fn option(name: &'static str, value: &'static str, help: &'static str
 }
 
 /// Returns `--name VALUE` with a fixed set of valid values.
-pub(crate) fn choice(name: &'static str, value: &'static str, words: &[&'static str], help: &'static str) -> Arg {
-    option(name, value, help).value_parser(PossibleValuesParser::new(words))
+pub(crate) fn choice(name: &'static str, value: &'static str, choices: &[&'static str], help: &'static str) -> Arg {
+    option(name, value, help).value_parser(PossibleValuesParser::new(choices))
 }
 
 /// Returns `-o FORMAT`. The first format is the default.
-pub(crate) fn output(value: &'static str, forms: &[&'static str], help: &'static str) -> Arg {
-    choice("output", value, forms, help).short('o').default_value(forms.first().copied().unwrap_or_default())
+pub(crate) fn output(value: &'static str, formats: &[&'static str], help: &'static str) -> Arg {
+    choice("output", value, formats, help).short('o').default_value(formats.first().copied().unwrap_or_default())
 }
 
 /// Returns a repeatable `--name VALUE`.

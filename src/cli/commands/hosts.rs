@@ -20,18 +20,18 @@ Examples:
 
 Run this on each machine, and again whenever the nodes change:
   {program} hosts -f values.yaml -n mq --apply /etc/hosts > hosts.new && sudo cp hosts.new /etc/hosts",
-    grammar,
-    check,
+    define,
+    validate,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let os = flags::choice("os", "OS", Os::WORDS, "Operating system of the machine with the hosts file");
     let block = "Put marker lines around the names, so that --apply can replace them later";
     let apply = "Read this hosts file, or - for stdin, and print it with the names added or brought up to date";
     let remove = "With --apply: print the hosts file without the names";
-    inputs::grammar(command).args([
+    inputs::define(command).args([
         os.default_value(Os::Linux.word()).conflicts_with("apply"),
         flags::switch("block", block).conflicts_with("apply"),
         paths::read(flags::option("apply", "FILE", apply)),
@@ -39,7 +39,7 @@ fn grammar(command: Command) -> Command {
     ])
 }
 
-fn check(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Sentence> {
     let is_stdin = |name| matches.get_many::<PathBuf>(name).into_iter().flatten().any(|path| inputs::is_stdin(path));
     (is_stdin("apply") && is_stdin("values"))
         .then(|| say!("`-f -` and `--apply -` both read stdin, which can be read only once"))
@@ -50,9 +50,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let Some(path) = matches.get_one::<PathBuf>("apply") else {
         let os = text(matches, "os").and_then(Os::parse).unwrap_or(Os::Linux);
         let form = if matches.get_flag("block") { Form::Block } else { Form::Lines };
-        return io::write_stdout(&session.take(cluster.try_map(|cluster| hosts::lines(&cluster, os, form)))?);
+        return io::write_stdout(&session.check(cluster.try_map(|cluster| hosts::lines(&cluster, os, form)))?);
     };
-    let (name, text, encoding) = inputs::read_to_return(path)?;
+    let (name, text, encoding) = inputs::read_for_editing(path)?;
     let file = session.sources.add(name, text);
     let changed = cluster.and_then(|cluster| {
         if matches.get_flag("remove") {
@@ -60,5 +60,5 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         hosts::put(&cluster, &session.sources, file).into()
     });
-    io::write_stdout_as(encoding, [session.take(changed)?.as_str()])
+    io::write_stdout_as(encoding, [session.check(changed)?.as_str()])
 }

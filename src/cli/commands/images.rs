@@ -19,15 +19,15 @@ Examples:
   {program} images -f values.yaml --script skopeo                to image.registry of the values
   {program} images --script nerdctl --to registry.example:5000   to another registry
   {program} images --script ctr --to registry.example:5000 | sh",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let script = "Print commands that copy the images with this tool";
     let to = "Registry to copy to; default: image.registry in the values";
-    inputs::grammar(command).args([
+    inputs::define(command).args([
         flags::choice("script", "TOOL", CopyTool::WORDS, script),
         flags::option("to", "REGISTRY", to).requires("script"),
     ])
@@ -36,7 +36,7 @@ fn grammar(command: Command) -> Command {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load(matches, session)?;
     let cluster = pipeline::known(&session.sources, &session.inputs, &inputs::release(matches, session));
-    let uses = session.take(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
+    let uses = session.check(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = text(matches, "script").and_then(CopyTool::parse) else {
         io::write_stdout(&images::table(&uses, language::translator().text))?;
         images::pin_hint(&uses).inspect(|hint| session.hint(&language::lines(hint)));
@@ -45,12 +45,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let to = text(matches, "to").map(answer::registry).transpose()?;
     let script = images::script(&uses, tool, to.as_deref());
     if script.is_empty() && !uses.is_empty() {
-        return Err(nowhere());
+        return Err(no_registry_error());
     }
     io::write_stdout(&script)
 }
 
-fn nowhere() -> Diagnostics {
+fn no_registry_error() -> Diagnostics {
     let message = "the images have no other place to go to: the values name no registry";
     Diagnostic::error(code::INVALID_VALUE, message).path("image.registry").help("give one with `--to`").into()
 }

@@ -21,12 +21,12 @@ Examples:
   {program} import metadata.json > topics.yaml
   {program} import metadata.json plain_acl.yml --secrets secrets.yaml > old.yaml
   {program} render -f values.yaml -f old.yaml -n mq",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let files = paths::read(Arg::new("file").value_name("FILE"))
         .action(ArgAction::Append)
         .num_args(1..)
@@ -45,14 +45,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
                 Diagnostic::error(code::INVALID_VALUE, say!("`--secrets` cannot be `-`: passwords are never printed"));
             return Err(error.help(say!("pass the name of a new file, such as `secrets.yaml`")).into());
         }
-        io::expect_free(path, "give another name, or remove this file")?;
+        io::ensure_absent(path, "give another name, or remove this file")?;
     }
     let mut files = Vec::new();
     for path in matches.get_many::<PathBuf>("file").into_iter().flatten() {
         files.push(inputs::add_stream(session, path)?);
     }
     let report = import(&session.sources, &files, text(matches, "name").unwrap_or_default());
-    let Imported { values, secrets } = session.take(report)?;
+    let Imported { values, secrets } = session.check(report)?;
     match target {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {

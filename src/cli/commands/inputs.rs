@@ -23,7 +23,7 @@ pub(super) use crate::cli::io::is_stdin;
 
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
 
-pub(super) fn grammar(command: Command) -> Command {
+pub(super) fn define(command: Command) -> Command {
     let name = "Name of the cluster; the names of all objects begin with it. Default: metadata.name in the values, or rocketmq";
     let values = "Values file, or - for stdin; repeat it to merge several, the last one wins";
     let json = "Set a value as JSON, e.g. 'broker.config={\"fileReservedTime\":48}'";
@@ -60,7 +60,7 @@ pub(super) fn release(matches: &ArgMatches, session: &Session) -> RequestedRelea
 /// Formats the input arguments for a suggested command, each after a space.
 ///
 /// Returns ` …` if they include stdin, which cannot be read again, or `--set` values, which may be passwords.
-pub(super) fn typed(matches: &ArgMatches) -> String {
+pub(super) fn format_args(matches: &ArgMatches) -> String {
     let is_set = SET_FLAGS.iter().any(|flag| matches.contains_id(flag));
     let files: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
     if is_set || files.iter().any(|path| is_stdin(path)) {
@@ -99,18 +99,16 @@ pub(super) fn warn_if_default(session: &Session, inputs: &[Input]) {
     }
 }
 
-fn load_as(matches: &ArgMatches, session: &mut Session, expected: &io::Expected) -> Result<(), Diagnostics> {
-    let (mut read, mut found) = (Vec::new(), Diagnostics::new());
+fn load_as(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
+    let (mut read, mut diagnostics) = (Vec::new(), Diagnostics::new());
     let paths: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
     if paths.iter().filter(|path| is_stdin(path)).count() > 1 {
-        let twice = Diagnostic::error(code::CONTRADICTION, "`-f -` is given twice, but stdin can be read only once");
-        found.push(twice.help("leave one of them out"));
+        let error = Diagnostic::error(code::CONTRADICTION, "`-f -` is given twice, but stdin can be read only once");
+        diagnostics.push(error.help("leave one of them out"));
     } else {
-        read.extend(
-            paths.iter().map(|path| {
-                read_text(session, path, expected).and_then(|read| reported(session, read)).map(Input::File)
-            }),
-        );
+        read.extend(paths.iter().map(|path| {
+            read_text(session, path, limits).and_then(|read| print_notices(session, read)).map(Input::File)
+        }));
     }
     for flag in SET_FLAGS {
         for (index, expression) in texts(matches, flag).iter().enumerate() {
@@ -126,24 +124,24 @@ fn load_as(matches: &ArgMatches, session: &mut Session, expected: &io::Expected)
     for input in read {
         match input {
             Ok(input) => session.inputs.push(input),
-            Err(errors) => found.extend(errors),
+            Err(errors) => diagnostics.extend(errors),
         }
     }
-    if found.is_empty() { Ok(()) } else { Err(found) }
+    if diagnostics.is_empty() { Ok(()) } else { Err(diagnostics) }
 }
 
 /// A source added to the session, with diagnostics about any pasted terminal output that was removed from it.
-type Read = (SourceId, Diagnostics);
+type AddedSource = (SourceId, Diagnostics);
 
 /// Reads values or manifests into the session.
 ///
 /// Empty stdin is an error: it usually means that the previous command failed, and it would select all defaults.
-fn read_text(session: &mut Session, path: &Path, expected: &io::Expected) -> Result<Read, Diagnostics> {
-    let (name, bytes) = io::read(path, expected)?;
+fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Result<AddedSource, Diagnostics> {
+    let (name, bytes) = io::read(path, limits)?;
     let text = lint::text_of(&name, bytes)?;
     if is_stdin(path) && text.is_empty() {
-        let found = Diagnostic::error(code::EMPTY_STREAM, "nothing came from stdin");
-        return Err(found.help("run the command before the pipe alone: it has probably failed").into());
+        let error = Diagnostic::error(code::EMPTY_STREAM, "nothing came from stdin");
+        return Err(error.help("run the command before the pipe alone: it has probably failed").into());
     }
     let (source, mut notices) = documents::add_pasted(&mut session.sources, name, text);
     let is_pasted = notices.iter().any(|notice| notice.code == code::PASTED_TEXT);
@@ -154,57 +152,57 @@ fn read_text(session: &mut Session, path: &Path, expected: &io::Expected) -> Res
     Ok((source, notices))
 }
 
-fn reported(session: &Session, (source, diagnostics): Read) -> Result<SourceId, Diagnostics> {
-    session.take(Report { value: Some(source), diagnostics })
+fn print_notices(session: &Session, (source, diagnostics): AddedSource) -> Result<SourceId, Diagnostics> {
+    session.check(Report { value: Some(source), diagnostics })
 }
 
 /// Reads a file that may contain manifests. Fails if it has no objects, as when all templates of a chart are disabled.
-pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<Read, Diagnostics> {
+pub(super) fn read_stream(session: &mut Session, path: &Path) -> Result<AddedSource, Diagnostics> {
     let (source, notices) = read_text(session, path, &io::STREAM)?;
     let text = session.sources.text(source);
-    let place = if text.is_empty() { Some(0..0) } else { documents::switched_off(text) };
-    match place {
-        Some(place) => Err(no_object(Location { source, span: Span::new(place.start, place.end) })),
+    let location = if text.is_empty() { Some(0..0) } else { documents::switched_off(text) };
+    match location {
+        Some(location) => Err(no_object(Location { source, span: Span::new(location.start, location.end) })),
         None => Ok((source, notices)),
     }
 }
 
 /// Like [`read_stream`], but prints the diagnostics.
 pub(super) fn add_stream(session: &mut Session, path: &Path) -> Result<SourceId, Diagnostics> {
-    read_stream(session, path).and_then(|read| reported(session, read))
+    read_stream(session, path).and_then(|read| print_notices(session, read))
 }
 
 /// If the command failed on `input`, reports pasted terminal output as the likely cause.
 ///
 /// This is for commands that copy their input to stdout, and therefore cannot strip that output while reading.
-pub(super) fn explained<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
-    let is_failure = report.diagnostics.iter().any(|found| {
-        found.severity == Severity::Error
-            && found.code != code::EMPTY_STREAM
-            && found.location.is_none_or(|at| at.source == input)
+pub(super) fn with_pasted_hint<T>(session: &Session, input: SourceId, report: Report<T>) -> Report<T> {
+    let is_failure = report.diagnostics.iter().any(|diagnostic| {
+        diagnostic.severity == Severity::Error
+            && diagnostic.code != code::EMPTY_STREAM
+            && diagnostic.location.is_none_or(|at| at.source == input)
     });
     if is_failure { report.after(documents::pasted_errors(&session.sources, input)) } else { report }
 }
 
-fn no_object(place: Location) -> Diagnostics {
-    let found = Diagnostic::error(code::EMPTY_STREAM, "there is no object in this file").at(place);
-    let found = found.note("what should have written it failed, or has nothing to say");
-    found.help("write the file again; if it is to set nothing, write `{}` into it").into()
+fn no_object(location: Location) -> Diagnostics {
+    let error = Diagnostic::error(code::EMPTY_STREAM, "there is no object in this file").at(location);
+    let error = error.note("what should have written it failed, or has nothing to say");
+    error.help("write the file again; if it is to set nothing, write `{}` into it").into()
 }
 
 /// Reads a file that the command edits and prints again. Returns its name, its text and its encoding.
 ///
 /// Any encoding is accepted: non-ASCII characters occur only in comments, and their bytes are passed through.
-pub(super) fn read_to_return(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
+pub(super) fn read_for_editing(path: &Path) -> Result<(String, String, Encoding), Diagnostics> {
     let (name, bytes) = io::read(path, &io::TEXT)?;
     let (text, encoding) = documents::decode_any(&name, bytes)?;
     Ok((name, text, encoding))
 }
 
 fn file_contents(source: SourceId, expression: &str) -> Result<Vec<(String, String)>, Diagnostics> {
-    let whole = Location { source, span: Span::new(0, expression.len()) };
-    let located = |found: &Diagnostic| found.clone().at(found.location.unwrap_or(whole));
-    let paths = set::file_paths(expression).map_err(|found| found.iter().map(located).collect::<Diagnostics>())?;
+    let full_span = Location { source, span: Span::new(0, expression.len()) };
+    let located = |error: &Diagnostic| error.clone().at(error.location.unwrap_or(full_span));
+    let paths = set::file_paths(expression).map_err(|errors| errors.iter().map(located).collect::<Diagnostics>())?;
     let contents = paths.into_iter().map(|path| Ok((path.clone(), io::read_file(Path::new(&path))?)));
     contents.collect()
 }

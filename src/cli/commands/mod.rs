@@ -34,28 +34,28 @@ pub(crate) struct Subcommand {
     /// The text at the end of `--help`. `{program}` is replaced by the command that the user typed.
     pub(crate) examples: &'static str,
     /// Adds the arguments to the clap definition.
-    pub(crate) grammar: fn(Command) -> Command,
+    pub(crate) define: fn(Command) -> Command,
     /// Returns an error message if the combination of arguments is invalid.
-    pub(crate) check: fn(&ArgMatches) -> Option<Sentence>,
+    pub(crate) validate: fn(&ArgMatches) -> Option<Sentence>,
     pub(crate) run: fn(&ArgMatches, &mut Session) -> Result<(), Diagnostics>,
     /// The members of a group, in the order in which `--help` lists them. A group itself is never run.
-    pub(crate) below: &'static [&'static Self],
+    pub(crate) subcommands: &'static [&'static Self],
 }
 
 impl Subcommand {
     /// A subcommand without arguments, validation or subcommands, for use with struct update syntax.
-    pub(crate) const PLAIN: Self = Self {
+    pub(crate) const EMPTY: Self = Self {
         name: "",
         about: "",
         examples: "",
-        grammar: |command| command,
-        check: |_| None,
+        define: |command| command,
+        validate: |_| None,
         run: |_, _| Ok(()),
-        below: &[],
+        subcommands: &[],
     };
 
-    pub(crate) fn find(&self, word: &str) -> Option<&'static Self> {
-        self.below.iter().copied().find(|command| command.name == word)
+    pub(crate) fn find(&self, name: &str) -> Option<&'static Self> {
+        self.subcommands.iter().copied().find(|command| command.name == name)
     }
 }
 

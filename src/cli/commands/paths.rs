@@ -22,7 +22,7 @@ pub(super) fn written(arg: Arg) -> Arg {
 }
 
 /// Marks an output directory, which is created if necessary.
-pub(super) fn filled(arg: Arg) -> Arg {
+pub(super) fn output_directory(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::DirPath)
 }
 

@@ -8,7 +8,7 @@ use super::{Subcommand, flags, inputs, paths, text};
 use crate::analysis::plan::Severity;
 use crate::cli::emit::Session;
 use crate::cli::io;
-use crate::diagnostic::{Diagnostics, Sentence, say};
+use crate::diagnostic::{Diagnostics, Sentence};
 use crate::output;
 use crate::pipeline;
 use crate::values::Input;
@@ -25,13 +25,13 @@ Examples:
 Both files can be values, or manifests of any chart. The first line gives the worst effect, and says if changes are not assessed.
 
 Exit codes: 0 the plan is printed, 1 `--fail-on` or `--fail-on-unknown` applies, 2 the files cannot be compared.",
-    grammar,
-    check,
+    define,
+    validate,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let side = |name: &'static str, value: &'static str, help: &'static str| {
         paths::read(Arg::new(name).value_name(value).required(true).help(help))
     };
@@ -47,10 +47,10 @@ fn grammar(command: Command) -> Command {
     ])
 }
 
-fn check(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Sentence> {
     let files = ["old", "new"].map(|name| matches.get_one::<PathBuf>(name));
     let are_both = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
-    are_both.then(|| say!("stdin can be only one of the two files"))
+    are_both.then(|| "stdin can be only one of the two files".into())
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -64,7 +64,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         inputs::warn_if_default(session, side);
     }
     let release = inputs::release(matches, session);
-    let assessment = session.take(pipeline::assess(&session.sources, &old, &new, &release))?;
+    let assessment = session.check(pipeline::assess(&session.sources, &old, &new, &release))?;
     let (plan, limit) = (&assessment.plan, text(matches, "fail-on").and_then(Severity::parse));
     session.is_denied = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
         || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());

@@ -25,21 +25,21 @@ Examples:
   {program} post-render manifests.yaml --config post-render.yaml --report -    images from a mirror, with a report
   helm install mq ./chart --post-renderer {file} --post-renderer-args post-render  in Helm 3
   helm install mq ./chart --post-renderer rmq-post-renderer     in Helm 4, with the plugin of this name",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-type Done = Report<PostRendered>;
+type Outcome = Report<PostRendered>;
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let file = Arg::new("file").value_name("FILE").help("Manifests to read; default: stdin");
     let config = "File that says which passes run, with their settings";
     let harden = "Harden all RocketMQ workloads in the stream, from any chart";
     let allow_empty = "Accept a stream without any object, which is an error otherwise";
     let namespace = "Namespace for a RocketMQCluster that has no metadata.namespace";
     let report = "Write a report of all changes and findings to this file, or - for stderr; default: $RMQ_REPORT";
-    let form = "Format of the report";
+    let format = "Format of the report";
     command.args([
         paths::read(file),
         paths::read(flags::option("config", "FILE", config)),
@@ -47,21 +47,21 @@ fn grammar(command: Command) -> Command {
         flags::switch("allow-empty", allow_empty),
         flags::option("namespace", "NAMESPACE", namespace).short('n'),
         paths::written(flags::option("report", "FILE", report)),
-        flags::choice("report-format", "FORM", &["text", "json"], form).default_value("text"),
+        flags::choice("report-format", "FORM", &["text", "json"], format).default_value("text"),
     ])
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (name, bytes, file) = match read(matches, session) {
         Ok(read) => read,
-        Err(found) => return fail(matches, session, found),
+        Err(diagnostics) => return fail(matches, session, diagnostics),
     };
-    if let Some((done, is_hardening)) = pass_by(matches, session, file, &bytes) {
-        write_report(matches, session, &done)?;
-        let done = session.take(done)?;
+    if let Some((result, is_hardening)) = pass_through(matches, session, file, &bytes) {
+        write_report(matches, session, &result)?;
+        let result = session.check(result)?;
         io::write_stdout_bytes(&bytes)?;
         if is_hardening {
-            print_summary(matches, session, &done);
+            print_summary(matches, session, &result);
         }
         return Ok(());
     }
@@ -70,43 +70,43 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let decode = if is_message { documents::decode_any } else { documents::decode };
     let (text, encoding) = match decode(&name, bytes) {
         Ok(read) => read,
-        Err(found) => return fail(matches, session, found),
+        Err(diagnostics) => return fail(matches, session, diagnostics),
     };
     let stream = session.sources.add(name, text);
-    let (done, is_hardening) = post_render(matches, session, stream, file);
-    let done = inputs::explained(session, stream, done);
-    write_report(matches, session, &done)?;
-    if !done.diagnostics.is_empty() {
+    let (result, is_hardening) = post_render(matches, session, stream, file);
+    let result = inputs::with_pasted_hint(session, stream, result);
+    write_report(matches, session, &result)?;
+    if !result.diagnostics.is_empty() {
         session.inputs = pipeline::cluster_documents(&session.sources, stream);
     }
-    let list = results::resource_list(&session.sources, stream, &done);
-    let done = match (session.take(done), list) {
-        (done, Some(list)) => {
+    let list = results::resource_list(&session.sources, stream, &result);
+    let result = match (session.check(result), list) {
+        (result, Some(list)) => {
             io::write_stdout_as(encoding, [list.as_str()])?;
-            done?
+            result?
         }
-        (done, None) => {
-            let done = done?;
-            io::write_stdout_as(encoding, done.texts(session.sources.text(stream)))?;
-            done
+        (result, None) => {
+            let result = result?;
+            io::write_stdout_as(encoding, result.texts(session.sources.text(stream)))?;
+            result
         }
     };
     if is_hardening {
-        print_summary(matches, session, &done);
+        print_summary(matches, session, &result);
     }
     Ok(())
 }
 
 /// Prints how many workloads were hardened, unless the report itself goes to stderr.
-fn print_summary(matches: &ArgMatches, session: &Session, done: &PostRendered) {
+fn print_summary(matches: &ArgMatches, session: &Session, result: &PostRendered) {
     let path = report_path(matches);
     if !path.as_deref().is_some_and(inputs::is_stdin) {
-        session.summary(&report::summary::hardening(done, path.as_deref().map(Path::to_string_lossy).as_deref()));
+        session.summary(&report::summary::hardening(result, path.as_deref().map(Path::to_string_lossy).as_deref()));
     }
 }
 
 fn report_path(matches: &ArgMatches) -> Option<PathBuf> {
-    matches.get_one::<PathBuf>("report").cloned().or_else(|| io::variable(io::REPORT).map(PathBuf::from))
+    matches.get_one::<PathBuf>("report").cloned().or_else(|| io::env_var(io::REPORT_ENV_VAR).map(PathBuf::from))
 }
 
 /// Returns the name and bytes of the input, and the source of the `--config` file, if there is one.
@@ -121,13 +121,18 @@ fn read(matches: &ArgMatches, session: &mut Session) -> Result<(String, Vec<u8>,
 }
 
 /// Writes the report before it returns the error, because Helm 4 does not show a post-renderer's stderr.
-fn fail(matches: &ArgMatches, session: &Session, found: Diagnostics) -> Result<(), Diagnostics> {
-    write_report(matches, session, &Report::failed(found.clone()))?;
-    Err(found)
+fn fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
+    write_report(matches, session, &Report::failed(diagnostics.clone()))?;
+    Err(diagnostics)
 }
 
 /// The fast path for input that is copied without decoding. Returns the result, and whether hardening is enabled.
-fn pass_by(matches: &ArgMatches, session: &Session, file: Option<SourceId>, bytes: &[u8]) -> Option<(Done, bool)> {
+fn pass_through(
+    matches: &ArgMatches,
+    session: &Session,
+    file: Option<SourceId>,
+    bytes: &[u8],
+) -> Option<(Outcome, bool)> {
     let config = match file {
         Some(file) => post_render::config::load(&session.sources, file).value?,
         None => Config::default(),
@@ -145,7 +150,7 @@ fn with_flags(config: Config, matches: &ArgMatches) -> Config {
 }
 
 /// Returns the result, and whether hardening is enabled.
-fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> (Done, bool) {
+fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: Option<SourceId>) -> (Outcome, bool) {
     let release = RequestedRelease {
         name: None,
         namespace: text(matches, "namespace").map(str::to_owned),
@@ -157,11 +162,11 @@ fn post_render(matches: &ArgMatches, session: &Session, stream: SourceId, file: 
 }
 
 /// Writes the report, if one was requested. Call this before printing manifests, so that a failure prints none.
-fn write_report(matches: &ArgMatches, session: &Session, done: &Done) -> Result<(), Diagnostics> {
+fn write_report(matches: &ArgMatches, session: &Session, result: &Outcome) -> Result<(), Diagnostics> {
     let Some(path) = report_path(matches) else { return Ok(()) };
     let report = match text(matches, "report-format") {
-        Some("json") => report::json(&session.sources, done),
-        _ => report::text_in(&session.sources, done, language::translator()),
+        Some("json") => report::json(&session.sources, result),
+        _ => report::text_in(&session.sources, result, language::translator()),
     };
     if inputs::is_stdin(&path) {
         io::write_stderr(&report);

@@ -27,35 +27,35 @@ Examples:
   {program} render -f values.yaml --only smoke-test | kubectl replace --force -f -
   {program} render -f values.yaml --output-dir manifests  one file per object
   {program} render -f values.yaml --show-values           what is set, and where",
-    grammar,
-    check,
+    define,
+    validate,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let output = "Output format: YAML documents, a JSON List, or only the names of the objects";
-    let folder = "Write one file per object, KIND-NAME.yaml, into this folder instead of stdout";
+    let directory = "Write one file per object, KIND-NAME.yaml, into this folder instead of stdout";
     let components: Vec<&str> = Component::words().collect();
     let only = "Print only these objects, such as broker-g1 for one broker group. Components";
     let only = format!("{only}: {}", components.join(", "));
     let show = "Print the merged values and where each comes from, instead of manifests";
-    inputs::grammar(command).args([
+    inputs::define(command).args([
         flags::output("FORM", &["yaml", "json", "name"], output),
-        paths::filled(flags::option("output-dir", "DIR", folder)),
+        paths::output_directory(flags::option("output-dir", "DIR", directory)),
         flags::repeated("only", "KIND/NAME|COMPONENT", "").value_delimiter(',').help(only),
         flags::switch("show-values", show),
     ])
 }
 
-fn check(matches: &ArgMatches) -> Option<Sentence> {
-    let form = text(matches, "output").unwrap_or("yaml");
-    if matches.contains_id("output-dir") && form != "yaml" {
-        return Some(say!("`--output-dir` writes YAML; it cannot be used with `-o {}`", form));
+fn validate(matches: &ArgMatches) -> Option<Sentence> {
+    let format = text(matches, "output").unwrap_or("yaml");
+    if matches.contains_id("output-dir") && format != "yaml" {
+        return Some(say!("`--output-dir` writes YAML; it cannot be used with `-o {}`", format));
     }
     let others = [("output-dir", "--output-dir"), ("only", "--only")];
     let other = others.into_iter().find(|(name, _)| matches.contains_id(name)).map(|(_, flag)| flag);
-    let flag = other.or((form != "yaml").then_some("-o"))?;
+    let flag = other.or((format != "yaml").then_some("-o"))?;
     matches
         .get_flag("show-values")
         .then(|| say!("`--show-values` prints no manifests; it cannot be used with `{}`", flag))
@@ -64,52 +64,52 @@ fn check(matches: &ArgMatches) -> Option<Sentence> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load(matches, session)?;
     if matches.get_flag("show-values") {
-        let loaded = session.take(values::load(&session.sources, &session.inputs))?;
+        let loaded = session.check(values::load(&session.sources, &session.inputs))?;
         return io::write_stdout(&values::show(&loaded, &session.sources));
     }
     let (release, only) = (inputs::release(matches, session), texts(matches, "only"));
-    let manifests = session.take(pipeline::render(&session.sources, &session.inputs, &release, &only))?;
+    let manifests = session.check(pipeline::render(&session.sources, &session.inputs, &release, &only))?;
     match matches.get_one::<PathBuf>("output-dir") {
-        Some(folder) => {
-            let stale = write_folder(folder, &manifests, session)?;
+        Some(directory) => {
+            let stale = write_manifests(directory, &manifests, session)?;
             if !matches.contains_id("only") && !stale.is_empty() {
-                session.emit(left_over(folder, &stale));
+                session.emit(stale_files_warning(directory, &stale));
             }
         }
         None => print(&manifests, text(matches, "output"))?,
     }
     // The next steps apply to a complete cluster, so `--only` omits them.
     if only.is_empty() {
-        let typed = typed(matches, session);
+        let typed = suggested_commands(matches, session);
         session.next_steps(|language| manifests.next_steps(&typed, language));
     }
     Ok(())
 }
 
-fn typed(matches: &ArgMatches, session: &Session) -> Typed {
-    let piped = Typed::piped(format!("{} render{}", session.caller.program, inputs::typed(matches)));
-    let Some(folder) = matches.get_one::<PathBuf>("output-dir") else { return piped };
-    Typed { apply: format!("kubectl apply --server-side -f {}", shell_word(&folder.display().to_string())), ..piped }
+fn suggested_commands(matches: &ArgMatches, session: &Session) -> Typed {
+    let piped = Typed::piped(format!("{} render{}", session.caller.program, inputs::format_args(matches)));
+    let Some(directory) = matches.get_one::<PathBuf>("output-dir") else { return piped };
+    Typed { apply: format!("kubectl apply --server-side -f {}", shell_word(&directory.display().to_string())), ..piped }
 }
 
-fn print(manifests: &Manifests, form: Option<&str>) -> Result<(), Diagnostics> {
-    match form {
+fn print(manifests: &Manifests, format: Option<&str>) -> Result<(), Diagnostics> {
+    match format {
         Some("json") => io::write_stdout(&manifest::json(&manifests.objects)?),
         Some("name") => io::write_stdout(&manifest::names(&manifests.objects)),
         _ => io::write_stdout_in_pieces(manifest::pieces(&manifests.objects)),
     }
 }
 
-fn write_folder(folder: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
+fn write_manifests(directory: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
     let files = files::files(&manifests.objects);
-    let stale = io::write_directory(folder, &files)?;
-    session.hint_message_on_terminal(&say!("{} files are written to {}", files.len(), folder.display()));
+    let stale = io::write_directory(directory, &files)?;
+    session.hint_message_on_terminal(&say!("{} files are written to {}", files.len(), directory.display()));
     Ok(stale)
 }
 
-fn left_over(folder: &Path, stale: &[String]) -> Diagnostics {
+fn stale_files_warning(directory: &Path, stale: &[String]) -> Diagnostics {
     let names = stale.join(", ");
-    let message = say!("`{}` still holds manifests that are not part of the cluster: {}", folder.display(), names);
+    let message = say!("`{}` still holds manifests that are not part of the cluster: {}", directory.display(), names);
     let warning = Diagnostic::warning(code::STALE_FILE, message);
     warning.help("remove them if they are not wanted: `kubectl apply -f` on the folder takes them as well").into()
 }

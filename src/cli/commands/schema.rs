@@ -12,5 +12,5 @@ Examples:
   {program} schema > rmq.schema.json
   {program} init values.yaml --schema rmq.schema.json    with a line that tells editors to use it",
     run: |_, _| io::write_stdout(&values::schema(io::language())),
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };

@@ -23,15 +23,15 @@ Examples:
   helm template mq ./chart | {program} survives -f -       manifests of any chart
 
 Exit codes: 0 sending goes on and no message is lost, 1 sending stops or messages are lost, 2 the files cannot be read or do not say enough.",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let without = "Nodes or Pods that die, separated by commas; default: any one node";
     let output = flags::output("FORMAT", &["text", "json"], "Output format");
-    inputs::grammar(command).args([flags::repeated("without", "NAME", without).value_delimiter(','), output])
+    inputs::define(command).args([flags::repeated("without", "NAME", without).value_delimiter(','), output])
 }
 
 /// Reads the inputs. Files get the larger size limit of manifests.
@@ -51,9 +51,9 @@ fn load(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> 
 }
 
 /// Splits lists of names at whitespace and at ASCII or Chinese commas, which no name contains.
-fn names(lists: &[String]) -> Vec<String> {
-    let is_between = |letter: char| letter.is_whitespace() || matches!(letter, ',' | '，' | '、');
-    let names = lists.iter().flat_map(|list| list.split(is_between)).filter(|name| !name.is_empty());
+fn split_names(lists: &[String]) -> Vec<String> {
+    let is_separator = |ch: char| ch.is_whitespace() || matches!(ch, ',' | '，' | '、');
+    let names = lists.iter().flat_map(|list| list.split(is_separator)).filter(|name| !name.is_empty());
     let names: Vec<String> = names.map(str::to_owned).collect();
     // An empty name is kept, so that it is reported as unknown.
     if names.is_empty() { lists.to_vec() } else { names }
@@ -61,10 +61,10 @@ fn names(lists: &[String]) -> Vec<String> {
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load(matches, session)?;
-    let names = names(&texts(matches, "without"));
+    let names = split_names(&texts(matches, "without"));
     let losses = if names.is_empty() { vec![Loss::OneNode, Loss::TwoNodes] } else { vec![Loss::Named(names)] };
     let release = inputs::release(matches, session);
-    let all = session.take(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
+    let all = session.check(pipeline::assessments(&session.sources, &session.inputs, &release, &losses))?;
     session.is_denied = !all.first().is_some_and(|first| first.outcome().is_survived());
     if text(matches, "output") == Some("json") {
         return io::write_stdout(&all.first().map(output::survival::report_json).unwrap_or_default());
@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_set_apart_by_commas_and_blanks() {
+    fn names_are_split_at_commas_and_whitespace() {
         for (lists, want) in [
             (&["node2", " node3"][..], &["node2", "node3"][..]),
             (&["node2 node3"], &["node2", "node3"]),
@@ -90,7 +90,7 @@ mod tests {
             (&[], &[]),
         ] {
             let lists: Vec<String> = lists.iter().map(|list| (*list).to_owned()).collect();
-            assert_eq!(names(&lists), want, "{lists:?}");
+            assert_eq!(split_names(&lists), want, "{lists:?}");
         }
     }
 }

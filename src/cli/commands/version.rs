@@ -14,23 +14,23 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     name: "version",
     about: "Print the version and runtime of rmq, and the RocketMQ versions that it knows",
     examples: "Examples:\n  {program} version\n  {program} version -o json",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     command.arg(flags::output("FORM", &["text", "json"], "Output format"))
 }
 
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
-    let (runtime, shown) =
+    let (runtime, runtime_label) =
         if cfg!(target_family = "wasm") { ("webassembly", "WebAssembly") } else { ("native", "native") };
     let rocketmq = Table::all().map(|table| table.version().to_string()).collect();
-    let known = Version { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime };
+    let info = Version { rmq: env!("CARGO_PKG_VERSION"), rocketmq, runtime };
     io::write_stdout(&match text(matches, "output") {
-        Some("json") => json::document(&known),
-        _ => format!("rmq {}\nRocketMQ {}\nRuntime: {shown}\n", known.rmq, known.rocketmq.join(", ")),
+        Some("json") => json::document(&info),
+        _ => format!("rmq {}\nRocketMQ {}\nRuntime: {runtime_label}\n", info.rmq, info.rocketmq.join(", ")),
     })
 }
 

@@ -6,35 +6,35 @@ use std::path::Path;
 
 use crate::diagnostic::{Diagnostics, say};
 
-use super::part::{self, Part};
-use super::{refuse, unwritable};
+use super::temp_file::{self, TempFile};
+use super::{io_error, unwritable};
 use crate::sys::place;
 
 /// Fails if `path` exists or its directory does not. Commands call this before long work or prompts.
-pub(crate) fn expect_free(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
+pub(crate) fn ensure_absent(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
     if fs::symlink_metadata(path).is_ok() {
-        return Err(already_there(path, help));
+        return Err(already_exists(path, help));
     }
     fs::metadata(place::folder_of(path)).map(drop).map_err(|error| unwritable(path, &error))
 }
 
-fn already_there(path: &Path, help: &str) -> Diagnostics {
-    refuse(say!("`{}` is already there", path.display()), help)
+fn already_exists(path: &Path, help: &str) -> Diagnostics {
+    io_error(say!("`{}` is already there", path.display()), help)
 }
 
 /// Creates a file that must not exist yet. If two processes race, exactly one succeeds.
 fn create_new(path: &Path, options: &mut OpenOptions) -> Result<File, Diagnostics> {
     options.write(true).create_new(true).open(path).map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => already_there(path, "give another name"),
+        ErrorKind::AlreadyExists => already_exists(path, "give another name"),
         _ => unwritable(path, &error),
     })
 }
 
 /// Writes a file that must not exist yet. A failure leaves no file behind.
 pub(crate) fn write_new_file(path: &Path, text: &str) -> Result<(), Diagnostics> {
-    let part = aside(path, text).map_err(|error| unwritable(path, &error))?;
+    let temp_file = write_temp(path, text).map_err(|error| unwritable(path, &error))?;
     create_new(path, &mut OpenOptions::new())?;
-    put(part, path, text).map_err(|error| unwritable(path, &error))
+    replace_with(temp_file, path, text).map_err(|error| unwritable(path, &error))
 }
 
 /// Writes a new file that only its owner can read. A failure leaves no file behind.
@@ -53,34 +53,34 @@ pub(crate) fn write_secret_file(path: &Path, text: &str) -> Result<(), Diagnosti
 pub(crate) fn overwrite_file(path: &Path, text: &str) -> Result<(), Diagnostics> {
     let written = match fs::symlink_metadata(path) {
         // Write through symbolic links, pipes and devices instead of replacing them.
-        Ok(there) if !there.is_file() => write_through(path, text),
-        _ => match aside(path, text) {
-            Ok(part) => put(part, path, text),
-            Err(error) if is_full(&error) => Err(error),
-            Err(_) => write_through(path, text),
+        Ok(existing) if !existing.is_file() => write_in_place(path, text),
+        _ => match write_temp(path, text) {
+            Ok(temp_file) => replace_with(temp_file, path, text),
+            Err(error) if is_out_of_space(&error) => Err(error),
+            Err(_) => write_in_place(path, text),
         },
     };
     written.map_err(|error| unwritable(path, &error))
 }
 
-fn aside<'a>(path: &Path, text: &'a str) -> io::Result<Part<'a>> {
-    let folder = place::folder_of(path);
-    part::clear(folder);
-    Part::write(folder, text)
+fn write_temp<'a>(path: &Path, text: &'a str) -> io::Result<TempFile<'a>> {
+    let directory = place::folder_of(path);
+    temp_file::remove_stale(directory);
+    TempFile::write(directory, text)
 }
 
 /// Renames the temporary file to `path`. If that fails, as it does for a bind mount, writes the text in place.
-fn put(part: Part<'_>, path: &Path, text: &str) -> io::Result<()> {
-    match part.put(path, place::replace) {
-        Err(error) if !is_full(&error) => write_through(path, text),
-        done => done,
+fn replace_with(temp_file: TempFile<'_>, path: &Path, text: &str) -> io::Result<()> {
+    match temp_file.persist(path, place::replace) {
+        Err(error) if !is_out_of_space(&error) => write_in_place(path, text),
+        result => result,
     }
 }
 
-fn write_through(path: &Path, text: &str) -> io::Result<()> {
+fn write_in_place(path: &Path, text: &str) -> io::Result<()> {
     File::create(path)?.write_all(text.as_bytes())
 }
 
-fn is_full(error: &io::Error) -> bool {
+fn is_out_of_space(error: &io::Error) -> bool {
     matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge)
 }

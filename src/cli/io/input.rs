@@ -4,14 +4,14 @@ use std::fs::{File, Metadata};
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::path::Path;
 
-use super::{reason, refuse, sealed_file, way_out};
+use super::{describe, help_for, io_error, no_file_access_for};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, say};
 use crate::k8s::documents;
 use crate::sys::closed::{Stream, is_closed};
 
 /// The size limit and the error messages for one kind of input.
-pub(crate) struct Expected {
-    limit: u64,
+pub(crate) struct InputLimits {
+    max_bytes: u64,
     /// The help for an input that exceeds `max_bytes`.
     too_large: &'static str,
     /// The message and the help if stdin is a terminal. `rmq` does not wait for typed input.
@@ -19,8 +19,8 @@ pub(crate) struct Expected {
 }
 
 /// Values, a Corefile or a hosts file. The limit is far above their real size, and too low to exhaust memory.
-pub(crate) const TEXT: Expected = Expected {
-    limit: crate::values::SIZE_LIMIT as u64,
+pub(crate) const TEXT: InputLimits = InputLimits {
+    max_bytes: crate::values::SIZE_LIMIT as u64,
     too_large: "check that it is the file that you mean",
     at_terminal: (
         "`-` reads stdin, and stdin is a terminal",
@@ -29,8 +29,8 @@ pub(crate) const TEXT: Expected = Expected {
 };
 
 /// Manifests. The limit is above the size of any real cluster. Each stage needs a few times its input size in memory.
-pub(crate) const STREAM: Expected = Expected {
-    limit: 64 << 20,
+pub(crate) const STREAM: InputLimits = InputLimits {
+    max_bytes: 64 << 20,
     too_large: "give fewer documents at a time",
     at_terminal: (
         "stdin is a terminal, but a stream of manifests is expected",
@@ -39,10 +39,10 @@ pub(crate) const STREAM: Expected = Expected {
 };
 
 /// Values or manifests.
-pub(crate) const CLUSTER: Expected = Expected { at_terminal: TEXT.at_terminal, ..STREAM };
+pub(crate) const CLUSTER: InputLimits = InputLimits { at_terminal: TEXT.at_terminal, ..STREAM };
 
 const STDIN: &str = "<stdin>";
-const LONGEST_ANSWER: u64 = 4096;
+const MAX_ANSWER_BYTES: u64 = 4096;
 
 /// Returns true for `-`.
 pub(crate) fn is_stdin(path: &Path) -> bool {
@@ -50,66 +50,71 @@ pub(crate) fn is_stdin(path: &Path) -> bool {
 }
 
 /// Reads a file, or stdin for `-`, and returns its name and its bytes.
-pub(crate) fn read(path: &Path, expected: &Expected) -> Result<(String, Vec<u8>), Diagnostics> {
+pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Diagnostics> {
     if !is_stdin(path) {
-        return file(path, expected);
+        return read_path(path, limits);
     }
     // A closed stdin must not be mistaken for empty input.
     if is_closed(Stream::Stdin) {
-        return Err(refuse("cannot read `<stdin>`: it is closed", "pipe the text in, or name a file"));
+        return Err(io_error("cannot read `<stdin>`: it is closed", "pipe the text in, or name a file"));
     }
     if io::stdin().is_terminal() {
-        return Err(refuse(expected.at_terminal.0, expected.at_terminal.1));
+        return Err(io_error(limits.at_terminal.0, limits.at_terminal.1));
     }
-    limited(STDIN.to_owned(), io::stdin().lock(), 0, expected)
+    read_limited(STDIN.to_owned(), io::stdin().lock(), 0, limits)
 }
 
 /// Reads a UTF-8 file. `-` is an ordinary file name here.
 pub(crate) fn read_file(path: &Path) -> Result<String, Diagnostics> {
-    let (name, bytes) = file(path, &TEXT)?;
+    let (name, bytes) = read_path(path, &TEXT)?;
     documents::utf8(&name, bytes)
 }
 
 /// Reads the beginning of a file that exceeds the size limit.
 pub(crate) fn read_start(path: &Path) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
-    File::open(path).ok()?.take(STREAM.limit).read_to_end(&mut bytes).ok()?;
+    File::open(path).ok()?.take(STREAM.max_bytes).read_to_end(&mut bytes).ok()?;
     Some(bytes)
 }
 
 /// Reads one trimmed line from stdin; `None` at the end of the input.
 pub(crate) fn read_answer() -> Result<Option<String>, Diagnostics> {
     let mut line = Vec::new();
-    let read = io::stdin().lock().take(LONGEST_ANSWER).read_until(b'\n', &mut line);
+    let read = io::stdin().lock().take(MAX_ANSWER_BYTES).read_until(b'\n', &mut line);
     read.map_err(|error| unreadable(STDIN, &error))?;
     Ok((!line.is_empty()).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
 }
 
-fn file(path: &Path, expected: &Expected) -> Result<(String, Vec<u8>), Diagnostics> {
+fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Diagnostics> {
     let name = path.display().to_string();
     let file = File::open(path).map_err(|error| unreadable(&name, &error))?;
     let metadata = file.metadata().ok();
     if metadata.as_ref().is_some_and(Metadata::is_dir) {
-        return Err(refuse(say!("cannot read `{}`: it is a folder", name), "name a file in it"));
+        return Err(io_error(say!("cannot read `{}`: it is a folder", name), "name a file in it"));
     }
-    limited(name, file, metadata.map_or(0, |metadata| metadata.len()), expected)
+    read_limited(name, file, metadata.map_or(0, |metadata| metadata.len()), limits)
 }
 
 /// Reads one byte more than the limit to detect oversized input, because pipes and devices report no size.
-fn limited(name: String, input: impl Read, size: u64, expected: &Expected) -> Result<(String, Vec<u8>), Diagnostics> {
+fn read_limited(
+    name: String,
+    input: impl Read,
+    size: u64,
+    limits: &InputLimits,
+) -> Result<(String, Vec<u8>), Diagnostics> {
     // With one spare byte, `read_to_end` finds the end without doubling the buffer.
-    let mut bytes = Vec::with_capacity(usize::try_from(size.min(expected.limit) + 1).unwrap_or(0));
-    input.take(expected.limit + 1).read_to_end(&mut bytes).map_err(|error| unreadable(&name, &error))?;
-    if bytes.len() as u64 > expected.limit {
-        let message = say!("`{}` is larger than {} MiB", name, expected.limit >> 20);
-        return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(expected.too_large).into());
+    let mut bytes = Vec::with_capacity(usize::try_from(size.min(limits.max_bytes) + 1).unwrap_or(0));
+    input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| unreadable(&name, &error))?;
+    if bytes.len() as u64 > limits.max_bytes {
+        let message = say!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
+        return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(limits.too_large).into());
     }
     Ok((name, bytes))
 }
 
 fn unreadable(name: &str, error: &io::Error) -> Diagnostics {
-    if let Some(sealed) = sealed_file(name) {
-        return refuse(say!("cannot read `{}`: {}", name, sealed.reason), sealed.read);
+    if let Some(messages) = no_file_access_for(name) {
+        return io_error(say!("cannot read `{}`: {}", name, messages.reason), messages.read);
     }
-    refuse(say!("cannot read `{}`: {}", name, reason(error)), &way_out(name, error))
+    io_error(say!("cannot read `{}`: {}", name, describe(error)), &help_for(name, error))
 }

@@ -5,9 +5,9 @@
 mod directory;
 mod file;
 mod input;
-mod part;
 #[cfg(target_os = "wasi")]
 mod sandbox;
+mod temp_file;
 mod tree;
 
 use std::borrow::Cow;
@@ -21,13 +21,13 @@ use crate::i18n::Language;
 use crate::k8s::documents::Encoding;
 use crate::sys::closed::{Stream, is_closed};
 
-pub(crate) use directory::{write_directory, write_new};
-pub(crate) use file::{expect_free, overwrite_file, write_new_file, write_secret_file};
-pub(crate) use input::{CLUSTER, Expected, STREAM, TEXT, is_stdin, read, read_answer, read_file, read_start};
+pub(crate) use directory::{write_directory, write_new_files};
+pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
+pub(crate) use input::{CLUSTER, InputLimits, STREAM, TEXT, is_stdin, read, read_answer, read_file, read_start};
 pub(crate) use tree::search;
 
 /// The size of the stdout buffer. The manifests of a typical cluster fit into one write.
-const CHUNK: usize = 64 << 10;
+const STDOUT_BUFFER_BYTES: usize = 64 << 10;
 
 /// The messages for a WebAssembly host that gives the program no file system access.
 #[derive(Clone, Copy, Debug)]
@@ -42,34 +42,42 @@ pub struct Sealed {
     pub note: &'static str,
 }
 
-static SEALED: OnceLock<Sealed> = OnceLock::new();
+static NO_FILE_ACCESS: OnceLock<Sealed> = OnceLock::new();
 
 /// Declares that the host provides no file system access. Only the first call has an effect.
-pub fn seal(sealed: Sealed) {
-    SEALED.get_or_init(|| sealed);
+pub fn seal(messages: Sealed) {
+    NO_FILE_ACCESS.get_or_init(|| messages);
 }
 
 /// Returns the messages passed to [`seal`]; `None` if the program has file system access.
-pub(crate) fn sealed() -> Option<Sealed> {
-    SEALED.get().copied()
+pub(crate) fn no_file_access() -> Option<Sealed> {
+    NO_FILE_ACCESS.get().copied()
 }
 
 /// The environment variable with the path of the post-render report.
-pub(crate) const REPORT: &str = "RMQ_REPORT";
+pub(crate) const REPORT_ENV_VAR: &str = "RMQ_REPORT";
 
 /// Every environment variable that the program reads. The launcher passes only these into its sandbox.
-pub(crate) const VARIABLES: [&str; 8] =
-    ["CLICOLOR_FORCE", "HELM_NAMESPACE", "HELM_PLUGIN_NAME", "LANG", "LC_ALL", "LC_MESSAGES", "NO_COLOR", REPORT];
+pub(crate) const ENV_VARS: [&str; 8] = [
+    "CLICOLOR_FORCE",
+    "HELM_NAMESPACE",
+    "HELM_PLUGIN_NAME",
+    "LANG",
+    "LC_ALL",
+    "LC_MESSAGES",
+    "NO_COLOR",
+    REPORT_ENV_VAR,
+];
 
 /// Returns an environment variable, unless it is unset or empty.
-pub(crate) fn variable(name: &str) -> Option<OsString> {
-    debug_assert!(VARIABLES.contains(&name), "{name} is not among the variables that are read");
+pub(crate) fn env_var(name: &str) -> Option<OsString> {
+    debug_assert!(ENV_VARS.contains(&name), "{name} is not among the variables that are read");
     std::env::var_os(name).filter(|value| !value.is_empty())
 }
 
 /// Returns Chinese if the locale starts with `zh`, and English otherwise.
 pub(crate) fn language() -> Language {
-    match ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(variable) {
+    match ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(env_var) {
         Some(language) if language.to_string_lossy().starts_with("zh") => Language::Chinese,
         _ => Language::English,
     }
@@ -88,7 +96,7 @@ pub(crate) fn is_interactive() -> bool {
     io::stdin().is_terminal() && stderr_is_terminal()
 }
 
-pub(crate) fn is_folder(path: &Path) -> bool {
+pub(crate) fn is_directory(path: &Path) -> bool {
     std::fs::metadata(path).is_ok_and(|metadata| metadata.is_dir())
 }
 
@@ -117,9 +125,9 @@ pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
 fn write_all<'a>(pieces: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
     if is_closed(Stream::Stdout) {
         let help = "remove `>&-`; to discard the output, write `> /dev/null`";
-        return Err(refuse("cannot write `<stdout>`: it is closed".to_owned(), help));
+        return Err(io_error("cannot write `<stdout>`: it is closed".to_owned(), help));
     }
-    let mut stdout = BufWriter::with_capacity(CHUNK, io::stdout().lock());
+    let mut stdout = BufWriter::with_capacity(STDOUT_BUFFER_BYTES, io::stdout().lock());
     let written = pieces.into_iter().try_for_each(|piece| stdout.write_all(&piece));
     match written.and_then(|()| stdout.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(unwritable(Path::new("<stdout>"), &error)),
@@ -134,33 +142,33 @@ pub(crate) fn write_stderr(text: &str) {
 
 fn unwritable(path: &Path, error: &io::Error) -> Diagnostics {
     let name = &path.display().to_string();
-    if let Some(sealed) = sealed_file(name) {
-        return refuse(say!("cannot write `{}`: {}", name, sealed.reason), sealed.write);
+    if let Some(messages) = no_file_access_for(name) {
+        return io_error(say!("cannot write `{}`: {}", name, messages.reason), messages.write);
     }
     if error.kind() == ErrorKind::NotFound {
-        return refuse(say!("cannot write `{}`: there is no such folder", name), "make the folder first");
+        return io_error(say!("cannot write `{}`: there is no such folder", name), "make the folder first");
     }
-    refuse(say!("cannot write `{}`: {}", name, reason(error)), &way_out(name, error))
+    io_error(say!("cannot write `{}`: {}", name, describe(error)), &help_for(name, error))
 }
 
-/// Like [`sealed`], but `None` for the standard streams, which every host provides.
-fn sealed_file(name: &str) -> Option<Sealed> {
-    if name.starts_with("<std") { None } else { sealed() }
+/// Like [`no_file_access`], but `None` for the standard streams, which every host provides.
+fn no_file_access_for(name: &str) -> Option<Sealed> {
+    if name.starts_with("<std") { None } else { no_file_access() }
 }
 
-fn refuse(message: impl Into<Sentence>, help: &str) -> Diagnostics {
+fn io_error(message: impl Into<Sentence>, help: &str) -> Diagnostics {
     Diagnostic::error(code::UNREADABLE_FILE, message).help(help).into()
 }
 
 /// `ELOOP`, for which Rust has no stable `ErrorKind` yet. Windows does not have it.
-const LOOP: i32 = match () {
+const ELOOP: i32 = match () {
     () if cfg!(target_os = "linux") => 40,
     () if cfg!(target_os = "wasi") => 32,
     () => 62,
 };
 
 /// Describes an I/O error with the same wording on every operating system.
-fn reason(error: &io::Error) -> String {
+fn describe(error: &io::Error) -> String {
     match error.kind() {
         #[cfg(target_os = "wasi")]
         _ if sandbox::is_invisible(error) => "it is not visible to the sandbox".to_owned(),
@@ -175,17 +183,17 @@ fn reason(error: &io::Error) -> String {
         ErrorKind::ReadOnlyFilesystem => "nothing can be written there: the file system is read-only".to_owned(),
         ErrorKind::ResourceBusy => "it is in use, or something is mounted there".to_owned(),
         ErrorKind::InvalidFilename => "the name is too long".to_owned(),
-        _ if error.raw_os_error() == Some(LOOP) => "it is one of links that lead in a circle".to_owned(),
+        _ if error.raw_os_error() == Some(ELOOP) => "it is one of links that lead in a circle".to_owned(),
         _ => error.to_string(),
     }
 }
 
-fn way_out(name: &str, error: &io::Error) -> String {
+fn help_for(name: &str, error: &io::Error) -> String {
     #[cfg(target_os = "wasi")]
     if sandbox::is_invisible(error) {
-        return sandbox::way_out();
+        return sandbox::help();
     }
-    let way_out = match error.kind() {
+    let help = match error.kind() {
         _ if name.starts_with("https://") || name.starts_with("http://") => {
             "`rmq` does not fetch: pipe it in, `curl -fsS URL | rmq render -f -`"
         }
@@ -194,5 +202,5 @@ fn way_out(name: &str, error: &io::Error) -> String {
         ErrorKind::FileTooLarge => "check `ulimit -f`",
         _ => "check the path",
     };
-    way_out.to_owned()
+    help.to_owned()
 }

@@ -3,7 +3,7 @@
 use std::io::{Error, ErrorKind};
 
 /// Preopened directories get the file descriptors after the three standard streams.
-const FIRST: wasi::Fd = 3;
+const FIRST_PREOPEN: wasi::Fd = 3;
 
 /// Returns true if the path is outside of all preopened directories, whether or not it exists.
 pub(super) fn is_invisible(error: &Error) -> bool {
@@ -15,15 +15,15 @@ pub(super) fn is_invisible(error: &Error) -> bool {
 }
 
 /// Returns help that lists the preopened directories and explains how to get access to a file.
-pub(super) fn way_out() -> String {
-    let seen: Vec<String> = (FIRST..).map_while(name).map(|name| format!("`{name}`")).collect();
-    let seen = if seen.is_empty() { "no file".to_owned() } else { format!("only {}", seen.join(", ")) };
-    format!("the sandbox sees {seen}; name the file on the command line, or use the native `rmq`")
+pub(super) fn help() -> String {
+    let visible: Vec<String> = (FIRST_PREOPEN..).map_while(preopen_path).map(|name| format!("`{name}`")).collect();
+    let visible = if visible.is_empty() { "no file".to_owned() } else { format!("only {}", visible.join(", ")) };
+    format!("the sandbox sees {visible}; name the file on the command line, or use the native `rmq`")
 }
 
 /// Returns the path of the preopened directory with this descriptor, if there is one.
 #[expect(unsafe_code, reason = "the calls of WASI take pointers")]
-fn name(descriptor: wasi::Fd) -> Option<String> {
+fn preopen_path(descriptor: wasi::Fd) -> Option<String> {
     // SAFETY: the call takes no pointer from us, and accepts any number as a descriptor.
     let opened = unsafe { wasi::fd_prestat_get(descriptor) }.ok()?;
     if opened.tag != wasi::PREOPENTYPE_DIR.raw() {

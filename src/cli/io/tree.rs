@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use crate::diagnostic::{Diagnostics, say};
 
-use super::{reason, refuse};
+use super::{describe, io_error};
 
 const EXTENSIONS: [&str; 5] = ["yaml", "yml", "json", "conf", "properties"];
 /// Directories that build tools and package managers generate.
@@ -38,20 +38,20 @@ pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
     let (mut tree, mut directories, mut links) = (Tree::default(), vec![root.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = entries(&directory).map_err(|error| {
-            refuse(say!("cannot read `{}`: {}", directory.display(), reason(&error)), "check its permissions")
+            io_error(say!("cannot read `{}`: {}", directory.display(), describe(&error)), "check its permissions")
         })?;
         for (path, kind) in entries {
             directories.extend(tree.add(path, kind, false, &mut links));
         }
         if tree.files.len() + tree.linked_files.len() > MAX_FILES {
             let message = say!("there are more than {} files below `{}`", MAX_FILES, root.display());
-            return Err(refuse(message, "name a folder with fewer of them"));
+            return Err(io_error(message, "name a folder with fewer of them"));
         }
     }
     let mut budget = MAX_LINKED_ENTRIES;
     for link in links {
-        match linked(&link, &mut budget) {
-            Ok(below) => tree.extend(below),
+        match search_link(&link, &mut budget) {
+            Ok(other) => tree.extend(other),
             Err(reason) => tree.failed_links.push((link, reason)),
         }
     }
@@ -64,10 +64,10 @@ pub(crate) fn search(root: &Path) -> Result<Tree, Diagnostics> {
 }
 
 /// Searches a linked directory, or returns why that is not possible.
-fn linked(link: &Path, budget: &mut usize) -> Result<Tree, String> {
+fn search_link(link: &Path, budget: &mut usize) -> Result<Tree, String> {
     let (mut tree, mut directories, mut links) = (Tree::default(), vec![link.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
-        let entries = entries(&directory).map_err(|error| reason(&error))?;
+        let entries = entries(&directory).map_err(|error| describe(&error))?;
         let too_many = || say!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
         *budget = budget.checked_sub(entries.len()).ok_or_else(too_many)?;
         for (path, kind) in entries {
@@ -80,7 +80,7 @@ fn linked(link: &Path, budget: &mut usize) -> Result<Tree, String> {
 fn entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileType)>> {
     let entries = fs::read_dir(directory)?.map(|entry| entry.and_then(|entry| Ok((entry.path(), entry.file_type()?))));
     let mut entries = entries.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by(|(one, _), (other, _)| one.cmp(other));
+    entries.sort_by(|(left, _), (right, _)| left.cmp(right));
     Ok(entries)
 }
 
@@ -95,18 +95,20 @@ impl Tree {
     ) -> Option<PathBuf> {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let is_excluded = name.starts_with('.') || GENERATED.contains(&name.as_str());
-        let is_wanted = path.extension().is_some_and(|own| EXTENSIONS.iter().any(|it| own.eq_ignore_ascii_case(it)));
+        let is_candidate = path
+            .extension()
+            .is_some_and(|extension| EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
         let target = if kind.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(kind) };
         match target {
             // `..data` and its target hold the files of a mounted ConfigMap, which are found through their links.
-            _ if name == ".git" || name.starts_with("..") && !is_wanted => {}
+            _ if name == ".git" || name.starts_with("..") && !is_candidate => {}
             Ok(target) if target.is_dir() && is_excluded => self.excluded.push(path),
             Ok(target) if target.is_dir() && kind.is_symlink() => links.push(path),
             Ok(target) if target.is_dir() => return Some(path),
-            Err(error) if is_wanted || !is_excluded && path.extension().is_none() => {
-                self.failed_links.push((path, reason(&error)));
+            Err(error) if is_candidate || !is_excluded && path.extension().is_none() => {
+                self.failed_links.push((path, describe(&error)));
             }
-            _ if !is_wanted => self.other_extensions.push(path),
+            _ if !is_candidate => self.other_extensions.push(path),
             Ok(target) if target.is_file() && (is_below_link || kind.is_symlink()) => self.linked_files.push(path),
             Ok(target) if target.is_file() => self.files.push(path),
             _ => self.special.push(path),
@@ -114,12 +116,12 @@ impl Tree {
         None
     }
 
-    fn extend(&mut self, below: Self) {
-        self.linked_files.extend(below.linked_files);
-        self.other_extensions.extend(below.other_extensions);
-        self.excluded.extend(below.excluded);
-        self.nested_links.extend(below.nested_links);
-        self.special.extend(below.special);
-        self.failed_links.extend(below.failed_links);
+    fn extend(&mut self, other: Self) {
+        self.linked_files.extend(other.linked_files);
+        self.other_extensions.extend(other.other_extensions);
+        self.excluded.extend(other.excluded);
+        self.nested_links.extend(other.nested_links);
+        self.special.extend(other.special);
+        self.failed_links.extend(other.failed_links);
     }
 }

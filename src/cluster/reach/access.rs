@@ -86,7 +86,7 @@ impl From<&Cluster> for Access {
                 Some(_) if cluster.refuses_plaintext() => Tls::Required,
                 Some(_) => Tls::Offered,
             },
-            topic: topic(cluster),
+            topic: first_normal_topic(cluster),
         }
     }
 }
@@ -94,19 +94,19 @@ impl From<&Cluster> for Access {
 impl Access {
     /// Returns the hosts that a TLS certificate must cover. Pod names are wildcards, so that new Pods are covered too.
     pub fn hosts(&self) -> BTreeSet<String> {
-        let in_headless = |one: &Endpoint| one.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
-        let of_service = |one: &Endpoint| {
-            let in_cluster = format!("{}.{}", one.service, self.release.namespace);
-            [one.service.clone(), format!("{in_cluster}.svc"), in_cluster, one.fqdn.clone()]
+        let wildcard = |endpoint: &Endpoint| endpoint.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
+        let service_names = |endpoint: &Endpoint| {
+            let in_cluster = format!("{}.{}", endpoint.service, self.release.namespace);
+            [endpoint.service.clone(), format!("{in_cluster}.svc"), in_cluster, endpoint.fqdn.clone()]
         };
         let served = self.endpoints.iter().chain(&self.services);
-        let outside = served.filter_map(|one| one.outside.as_ref()).map(|outside| outside.host().to_owned());
-        let proxies = self.services.iter().filter(|one| one.role == Role::Proxy);
-        self.endpoints.iter().filter_map(in_headless).chain(proxies.flat_map(of_service)).chain(outside).collect()
+        let outside = served.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
+        let proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
+        self.endpoints.iter().filter_map(wildcard).chain(proxies.flat_map(service_names)).chain(outside).collect()
     }
 }
 
-fn topic(cluster: &Cluster) -> Option<String> {
+fn first_normal_topic(cluster: &Cluster) -> Option<String> {
     let topics = cluster.topics.iter().flat_map(|topics| &topics.topics);
     topics.filter(|topic| topic.r#type == MessageType::Normal).map(|topic| topic.name.clone()).next()
 }
@@ -121,7 +121,7 @@ fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
         Exposure::NodePort | Exposure::HostNetwork => (pod.clone(), name_server_at_node(cluster, &pod, ordinal)),
         Exposure::LoadBalancer => {
             let entrance = cluster.external.load_balancer_at(&stateful_set);
-            (stateful_set, entrance.map(|entrance| outside(cluster, &pod, &entrance, port)))
+            (stateful_set, entrance.map(|entrance| external_address(cluster, &pod, &entrance, port)))
         }
     };
     Endpoint {
@@ -143,19 +143,20 @@ fn name_server(cluster: &Cluster, ordinal: u32) -> Endpoint {
 fn name_server_at_node(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<Outside> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);
-    Some(outside(cluster, pod, &at_node(node), first + ordinal))
+    Some(external_address(cluster, pod, &node_address(node), first + ordinal))
 }
 
-fn at_node(node: &ClusterNode) -> Entrance {
+fn node_address(node: &ClusterNode) -> Entrance {
     Entrance { at: node.name.value.clone(), address: node.address.value.clone(), is_node: true }
 }
 
 fn controllers(cluster: &Cluster) -> Vec<Endpoint> {
-    let own = cluster.controllers.iter().filter(|controllers| controllers.process.is_some());
-    let pods = own
-        .flat_map(|found| (0..*found.replicas).map(move |ordinal| (found, naming::pod(&found.stateful_set, ordinal))));
-    let endpoint = |(found, pod): (&Controllers, String)| {
-        let (headless, release) = (naming::headless(&found.stateful_set), &cluster.release);
+    let standalone = cluster.controllers.iter().filter(|controllers| controllers.process.is_some());
+    let pods = standalone.flat_map(|controllers| {
+        (0..*controllers.replicas).map(move |ordinal| (controllers, naming::pod(&controllers.stateful_set, ordinal)))
+    });
+    let endpoint = |(controllers, pod): (&Controllers, String)| {
+        let (headless, release) = (naming::headless(&controllers.stateful_set), &cluster.release);
         let fqdn = naming::pod_fqdn(&pod, &headless, &release.namespace, &cluster.cluster_domain);
         let port = u32::from(ports::CONTROLLER);
         Endpoint { role: Role::Controller, service: pod.clone(), pod, fqdn, port, inner: Vec::new(), outside: None }
@@ -164,7 +165,7 @@ fn controllers(cluster: &Cluster) -> Vec<Endpoint> {
 }
 
 fn broker(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> Endpoint {
-    let outside = |entrance| outside(cluster, &member.pod, entrance, member.port);
+    let outside = |entrance| external_address(cluster, &member.pod, entrance, member.port);
     Endpoint {
         role: Role::Broker,
         pod: member.pod.clone(),
@@ -177,7 +178,7 @@ fn broker(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> En
 }
 
 /// Returns the external address of a Pod. It includes the Pod's DNS name if the cluster advertises names.
-fn outside(cluster: &Cluster, pod: &str, entrance: &Entrance, port: u32) -> Outside {
+fn external_address(cluster: &Cluster, pod: &str, entrance: &Entrance, port: u32) -> Outside {
     let is_named = *cluster.external.advertise == Advertised::Name;
     let name = is_named.then(|| naming::outside(pod, &cluster.external.domain));
     Outside { name, ..Outside::at(entrance.clone(), port) }
@@ -206,7 +207,9 @@ fn console(cluster: &Cluster) -> Option<Endpoint> {
             Some((entrance, ingress.port()))
         }
         (None, ServiceType::ClusterIp) => None,
-        (None, ServiceType::NodePort) => cluster.nodes.first().map(at_node).zip(console.node_port.as_deref().copied()),
+        (None, ServiceType::NodePort) => {
+            cluster.nodes.first().map(node_address).zip(console.node_port.as_deref().copied())
+        }
         (None, ServiceType::LoadBalancer) => {
             cluster.external.load_balancer_at(&name).map(|entrance| (entrance, console.port))
         }

@@ -153,16 +153,18 @@ impl Access {
     /// Returns the requirements of a client that connects directly to the brokers.
     pub fn reach_brokers(&self, position: Position) -> Reach {
         let endpoints = &self.endpoints;
-        let (verdict, reason, remedy) = self.judge(position);
-        let through: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
-        let known = through.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
+        let (verdict, reason, remedy) = self.verdict(position);
+        let reachable: &[Endpoint] = if verdict == Verdict::Fails { &[] } else { endpoints };
+        let known = reachable.iter().filter(|endpoint| position.is_in_cluster() || endpoint.outside.is_some());
         // Clients need only one name server, so those that are not exposed are omitted.
-        let has_exposed = servers(through).any(|server| server.outside.is_some());
+        let has_exposed = name_server_endpoints(reachable).any(|server| server.outside.is_some());
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
         Reach {
             is_unsure: verdict != Verdict::Fails && !self.has_brokers(),
-            name_servers: distinct(servers(through).filter(is_listed).map(|server| dialled(server, position))),
-            names: distinct(through.iter().filter_map(|endpoint| self.name(endpoint, position))),
+            name_servers: distinct(
+                name_server_endpoints(reachable).filter(is_listed).map(|server| name_server_address(server, position)),
+            ),
+            names: distinct(reachable.iter().filter_map(|endpoint| self.name(endpoint, position))),
             connections: distinct(known.map(|endpoint| self.connection(endpoint, position))),
             ..Reach::new(position, verdict, reason, remedy)
         }
@@ -173,73 +175,80 @@ impl Access {
     }
 
     /// Returns the verdict for brokers that advertise addresses which only Pods can reach.
-    fn judge_internal(&self, position: Position) -> (Verdict, Said, Option<Said>) {
+    fn internal_verdict(&self, position: Position) -> (Verdict, Said, Option<Said>) {
         match (self.road, position.is_in_cluster()) {
-            (Road::Values, true) => (Verdict::Works, reasons::FULL_NAMES, None),
-            (Road::Values, false) => (Verdict::Fails, reasons::NAMES_OF_THIS_CLUSTER, Some(reasons::GIVE_NODE_PORTS)),
-            (Road::Manifests, true) => (Verdict::Works, reasons::PODS, None),
-            (Road::Manifests, false) => (Verdict::Fails, reasons::ONLY_PODS, Some(reasons::LINT_SAYS)),
+            (Road::Values, true) => (Verdict::Works, reasons::POD_FQDNS, None),
+            (Road::Values, false) => (Verdict::Fails, reasons::POD_FQDNS_UNREACHABLE, Some(reasons::EXPOSE_BROKERS)),
+            (Road::Manifests, true) => (Verdict::Works, reasons::POD_ADDRESSES, None),
+            (Road::Manifests, false) => (Verdict::Fails, reasons::POD_ADDRESSES_UNREACHABLE, Some(reasons::RUN_LINT)),
         }
     }
 
-    fn judge(&self, position: Position) -> (Verdict, Said, Option<Said>) {
+    fn verdict(&self, position: Position) -> (Verdict, Said, Option<Said>) {
         use Position::{OtherCluster, OtherNamespace, Outside, SameNamespace};
         use Verdict::{Fails, Works, WorksWithNames};
         let advertise = *self.external.advertise;
         if advertise == Advertised::Service {
-            return self.judge_internal(position);
+            return self.internal_verdict(position);
         }
-        let is_balanced = *self.external.exposure == Exposure::LoadBalancer;
-        let lacks_address = |one: &Endpoint| one.role == Role::Broker && one.outside.is_none();
-        if self.road == Road::Values && is_balanced && self.endpoints.iter().any(lacks_address) {
+        let uses_load_balancer = *self.external.exposure == Exposure::LoadBalancer;
+        let lacks_address = |endpoint: &Endpoint| endpoint.role == Role::Broker && endpoint.outside.is_none();
+        if self.road == Road::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
-                (Works, reasons::FULL_NAMES, None)
+                (Works, reasons::POD_FQDNS, None)
             } else {
-                (Fails, reasons::BALANCERS_UNKNOWN, Some(reasons::GIVE_BALANCERS))
+                (Fails, reasons::LOAD_BALANCERS_UNKNOWN, Some(reasons::SET_LOAD_BALANCER_ADDRESSES))
             };
         }
-        let is_shut = servers(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
-        let needs_port = is_shut && !position.is_in_cluster();
+        let is_unexposed =
+            name_server_endpoints(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
+        let needs_port = is_unexposed && !position.is_in_cluster();
         if needs_port && !self.has_chosen_ports {
-            return (Fails, reasons::SERVERS_INSIDE, Some(reasons::OPEN_SERVERS));
+            return (Fails, reasons::NAME_SERVERS_NOT_EXPOSED, Some(reasons::EXPOSE_NAME_SERVERS));
         }
         let has_brokers = self.has_brokers();
         if needs_port || !has_brokers {
-            let reason = if has_brokers { reasons::NODES } else { reasons::UNTOLD };
-            return (Works, reason, needs_port.then_some(reasons::LOOK_PORT_UP));
+            let reason = if has_brokers { reasons::NODE_PLACEHOLDER } else { reasons::ADVERTISED_ADDRESS_UNKNOWN };
+            return (Works, reason, needs_port.then_some(reasons::LOOK_UP_NODE_PORT));
         }
         let has_domain = !self.external.domain.is_empty();
         match (advertise, position) {
-            (Advertised::Service, _) => self.judge_internal(position),
-            (Advertised::Address, SameNamespace | OtherNamespace) if is_balanced => {
-                (Works, reasons::BALANCERS_FOR_PODS, None)
+            (Advertised::Service, _) => self.internal_verdict(position),
+            (Advertised::Address, SameNamespace | OtherNamespace) if uses_load_balancer => {
+                (Works, reasons::LOAD_BALANCERS_FROM_PODS, None)
             }
-            (Advertised::Address, OtherCluster | Outside) if is_balanced => (Works, reasons::BALANCERS, None),
-            (Advertised::Address, SameNamespace | OtherNamespace) => (Works, reasons::ADDRESSES_FOR_PODS, None),
+            (Advertised::Address, OtherCluster | Outside) if uses_load_balancer => {
+                (Works, reasons::LOAD_BALANCERS, None)
+            }
+            (Advertised::Address, SameNamespace | OtherNamespace) => (Works, reasons::NODE_ADDRESSES_FROM_PODS, None),
             (Advertised::Address, OtherCluster | Outside) if self.road == Road::Manifests => {
-                (Works, reasons::NODES, None)
+                (Works, reasons::NODE_PLACEHOLDER, None)
             }
-            (Advertised::Address, OtherCluster | Outside) => (Works, reasons::ADDRESSES, None),
-            (Advertised::Name, SameNamespace) if !has_domain => (Works, reasons::NAMES_OF_SERVICES, None),
+            (Advertised::Address, OtherCluster | Outside) => (Works, reasons::NODE_ADDRESSES, None),
+            (Advertised::Name, SameNamespace) if !has_domain => (Works, reasons::SERVICE_NAMES, None),
             (Advertised::Name, SameNamespace | OtherNamespace) => {
-                (WorksWithNames, reasons::CLUSTER_DNS, Some(reasons::TELL_CLUSTER_DNS))
+                (WorksWithNames, reasons::NEEDS_CLUSTER_DNS, Some(reasons::CONFIGURE_CLUSTER_DNS))
             }
-            (Advertised::Name, OtherCluster) => (WorksWithNames, reasons::OTHER_DNS, Some(reasons::TELL_OTHER_DNS)),
-            (Advertised::Name, Outside) => (WorksWithNames, reasons::EVERY_MACHINE, Some(reasons::TELL_EVERY_MACHINE)),
+            (Advertised::Name, OtherCluster) => {
+                (WorksWithNames, reasons::NEEDS_OTHER_CLUSTER_DNS, Some(reasons::CONFIGURE_OTHER_CLUSTER_DNS))
+            }
+            (Advertised::Name, Outside) => {
+                (WorksWithNames, reasons::NEEDS_EXTERNAL_DNS, Some(reasons::CONFIGURE_EXTERNAL_DNS))
+            }
         }
     }
 
     fn name(&self, endpoint: &Endpoint, position: Position) -> Option<Name> {
         let is_name_server = endpoint.role == Role::NameServer;
         if position.is_in_cluster() && (is_name_server || *self.external.advertise == Advertised::Service) {
-            return Some(of_service(&endpoint.fqdn, &endpoint.pod));
+            return Some(cluster_dns_name(&endpoint.fqdn, &endpoint.pod));
         }
         let outside = endpoint.outside.as_ref()?;
-        let dialled = outside.name.as_ref().filter(|_| !is_name_server);
-        let Some(name) = dialled else { return named(outside) };
+        let advertised = outside.name.as_ref().filter(|_| !is_name_server);
+        let Some(name) = advertised else { return network_dns_name(outside) };
         if position == Position::SameNamespace && self.external.domain.is_empty() {
             let service = naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
-            return Some(of_service(name, &service));
+            return Some(cluster_dns_name(name, &service));
         }
         let by = if position == Position::Outside { Resolver::HostsFile } else { Resolver::ToldClusterDns };
         let service = || naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
@@ -255,7 +264,7 @@ impl Access {
             port,
         };
         match &endpoint.outside {
-            Some(outside) if self.is_dialled_outside(endpoint, position) => {
+            Some(outside) if self.uses_external_address(endpoint, position) => {
                 to(&endpoint.service, &outside.address, outside.port)
             }
             _ => to(&endpoint.pod, &endpoint.fqdn, endpoint.port),
@@ -268,7 +277,7 @@ impl Access {
     }
 
     /// In-cluster clients use the internal names of name servers. For brokers, the advertised address decides.
-    fn is_dialled_outside(&self, endpoint: &Endpoint, position: Position) -> bool {
+    fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
         let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
         let leads_to_service = is_service || self.is_rewritten(position);
         match *self.external.advertise {
@@ -280,28 +289,28 @@ impl Access {
 }
 
 /// Returns a Pod or Service name, which the cluster DNS resolves without extra configuration.
-pub(super) fn of_service(name: &str, leads_to: &str) -> Name {
+pub(super) fn cluster_dns_name(name: &str, leads_to: &str) -> Name {
     Name { name: name.to_owned(), leads_to: leads_to.to_owned(), by: Resolver::ClusterDns }
 }
 
 /// Returns the DNS name of a node or load balancer, if the values specify a name instead of an IP address.
-pub(super) fn named(outside @ Outside { at, address, .. }: &Outside) -> Option<Name> {
+pub(super) fn network_dns_name(outside @ Outside { at, address, .. }: &Outside) -> Option<Name> {
     let is_name = address.parse::<IpAddr>().is_err() && !outside.is_placeholder();
     is_name.then(|| Name { name: address.clone(), leads_to: at.clone(), by: Resolver::NetworkDns })
 }
 
 /// Removes duplicates and keeps the order. Several Pods can share one address.
-fn distinct<T: Clone + Ord>(all: impl Iterator<Item = T>) -> Vec<T> {
+fn distinct<T: Clone + Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
     let mut seen = BTreeSet::new();
-    all.filter(|one| seen.insert(one.clone())).collect()
+    items.filter(|item| seen.insert(item.clone())).collect()
 }
 
-fn servers(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoint> {
+fn name_server_endpoints(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoint> {
     endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer)
 }
 
 /// Returns `host:port` of a name server. External clients get its address, which needs no DNS setup.
-fn dialled(server: &Endpoint, position: Position) -> String {
+fn name_server_address(server: &Endpoint, position: Position) -> String {
     match &server.outside {
         Some(Outside { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),
         None if !position.is_in_cluster() => format!("{}:PORT", Outside::NODE),

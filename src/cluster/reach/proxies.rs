@@ -1,6 +1,6 @@
 //! The connection requirements of clients that use a proxy instead of connecting to the brokers.
 
-use super::position::{named, of_service};
+use super::position::{cluster_dns_name, network_dns_name};
 use super::{Access, Connection, Endpoint, Position, Reach, Verdict, reasons};
 use crate::cluster::Role;
 use crate::i18n::Said;
@@ -8,15 +8,19 @@ use crate::i18n::Said;
 impl Access {
     /// Returns the requirements of a gRPC client at a position. Only proxies support gRPC.
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
-        let refused = |reason: Said, remedy: Said| Reach::new(position, Verdict::Fails, reason, Some(remedy));
-        let Some(proxy) = self.proxy(true) else { return refused(reasons::NO_PROXY, reasons::HAVE_PROXIES) };
-        through(proxy, position).unwrap_or_else(|| refused(reasons::PROXIES_INSIDE, reasons::OPEN_PROXIES))
+        let unreachable_because =
+            |reason: Said, remedy: Said| Reach::new(position, Verdict::Fails, reason, Some(remedy));
+        let Some(proxy) = self.proxy(true) else {
+            return unreachable_because(reasons::NO_PROXY, reasons::ENABLE_PROXIES);
+        };
+        reach_through(proxy, position)
+            .unwrap_or_else(|| unreachable_because(reasons::PROXIES_NOT_EXPOSED, reasons::EXPOSE_PROXIES))
     }
 
     /// Returns the requirements of a remoting client that uses a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
-        let reach = through(self.proxy(false)?, position)?;
-        let Said(reason, reason_zh) = reasons::ONLY_PROXIES;
+        let reach = reach_through(self.proxy(false)?, position)?;
+        let Said(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;
         Some(Reach { reason, reason_zh, ..reach })
     }
 
@@ -26,12 +30,12 @@ impl Access {
     }
 }
 
-fn through(proxy: &Endpoint, position: Position) -> Option<Reach> {
+fn reach_through(proxy: &Endpoint, position: Position) -> Option<Reach> {
     let (host, port, name, reason) = match &proxy.outside {
         _ if position.is_in_cluster() => {
-            (&proxy.fqdn, proxy.port, Some(of_service(&proxy.fqdn, &proxy.pod)), reasons::ANY_PROXY)
+            (&proxy.fqdn, proxy.port, Some(cluster_dns_name(&proxy.fqdn, &proxy.pod)), reasons::PROXY_SERVICE)
         }
-        Some(outside) => (&outside.address, outside.port, named(outside), reasons::ANY_WAY),
+        Some(outside) => (&outside.address, outside.port, network_dns_name(outside), reasons::PROXY_EXPOSED),
         None => return None,
     };
     Some(Reach {

@@ -5,8 +5,8 @@
 //!
 //! **Invariant:** if the end of a secret is uncertain, the mask extends to the end of the text.
 
-mod form;
-mod named;
+mod by_format;
+mod by_key;
 mod public;
 pub(crate) mod words;
 
@@ -22,7 +22,7 @@ pub const MASK: &str = "********";
 /// Substrings that mark a key as secret. They are matched in lower case and without separators.
 ///
 /// The last three do not look secret, but RocketMQ and Kubernetes keep secrets there.
-const WORDS: [&str; 12] = [
+const SECRET_WORDS: [&str; 12] = [
     "password",
     "passwd",
     "passphrase",
@@ -38,10 +38,10 @@ const WORDS: [&str; 12] = [
 ];
 
 /// Words that mark a key as secret if they are the whole key or its last segment, as in `DB_PASS`.
-const LAST_WORDS: [&str; 3] = ["pass", "pwd", "authorization"];
+const SECRET_LAST_SEGMENTS: [&str; 3] = ["pass", "pwd", "authorization"];
 
 /// Suffixes of keys that contain a secret word, but only refer to a Secret, a file or another non-secret value.
-const REFERENCES: [&str; 11] = [
+const REFERENCE_SUFFIXES: [&str; 11] = [
     "secretname",
     "secretref",
     "secretkeyref",
@@ -66,60 +66,61 @@ pub enum Text {
 
 /// Returns true if the name of a key, variable or option suggests that its value is secret.
 pub fn is_name(name: &str) -> bool {
-    let plain = plain(name);
+    let normalized = normalize(name);
     let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
-    LAST_WORDS.iter().any(|word| last.eq_ignore_ascii_case(word))
-        || WORDS.iter().any(|word| plain.contains(word)) && !REFERENCES.iter().any(|end| plain.ends_with(end))
+    SECRET_LAST_SEGMENTS.iter().any(|word| last.eq_ignore_ascii_case(word))
+        || SECRET_WORDS.iter().any(|word| normalized.contains(word))
+            && !REFERENCE_SUFFIXES.iter().any(|end| normalized.ends_with(end))
 }
 
 /// Returns true if a mapping under this key is not itself secret, such as `secret: {secretName: a}` in a volume.
 pub fn is_group(name: &str) -> bool {
-    let plain = plain(name);
-    ["secret", "secrets", "token", "tokens"].iter().any(|end| plain.ends_with(end))
+    let normalized = normalize(name);
+    ["secret", "secrets", "token", "tokens"].iter().any(|end| normalized.ends_with(end))
 }
 
-fn plain(name: &str) -> String {
-    name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
+fn normalize(name: &str) -> String {
+    name.chars().filter(char::is_ascii_alphanumeric).map(|ch| ch.to_ascii_lowercase()).collect()
 }
 
 /// Returns the byte ranges of all secrets in a text, in order.
 pub fn places(text: &str, kind: Text) -> Vec<Range<usize>> {
-    let mut found = Vec::new();
+    let mut secrets = Vec::new();
     let mut from = 0;
     while let Some(word) = next_word(text, from) {
-        let secret = form::place(text, &word).or_else(|| named::place(text, &word, kind));
+        let secret = by_format::find_secret(text, &word).or_else(|| by_key::find_secret(text, &word, kind));
         from = word.end;
         if let Some(secret) = secret.filter(|secret| !secret.is_empty()) {
             from = from.max(secret.end);
-            found.push(secret);
+            secrets.push(secret);
         }
     }
-    found
+    secrets
 }
 
 /// Returns the next run of characters that could be a key or a secret.
 fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
-    let is_part = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '_' | '-' | '.');
-    let start = from + text.get(from..)?.find(is_part)?;
+    let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || matches!(ch, '_' | '-' | '.');
+    let start = from + text.get(from..)?.find(is_allowed)?;
     let rest = text.get(start..)?;
-    Some(start..start + rest.find(|letter| !is_part(letter)).unwrap_or(rest.len()))
+    Some(start..start + rest.find(|ch| !is_allowed(ch)).unwrap_or(rest.len()))
 }
 
 /// Replaces each secret in a text with [`MASK`].
 pub fn hide(text: &str, kind: Text) -> String {
     // In invalid JSON the end of a value is unknown, so everything after the first secret is dropped.
     let is_broken = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
-    let mut shown = String::new();
+    let mut masked = String::new();
     let mut from = 0;
     for secret in places(text, kind) {
-        shown.push_str(text.get(from..secret.start).unwrap_or_default());
-        shown.push_str(MASK);
+        masked.push_str(text.get(from..secret.start).unwrap_or_default());
+        masked.push_str(MASK);
         from = secret.end;
         if is_broken {
-            return shown;
+            return masked;
         }
     }
-    shown + text.get(from..).unwrap_or_default()
+    masked + text.get(from..).unwrap_or_default()
 }
 
 /// Masks the secrets in the parts of a message that are between backticks.
@@ -128,8 +129,8 @@ pub fn hide_in_quotes(message: &str) -> String {
         return message.to_owned();
     }
     let parts = message.split('`').enumerate();
-    let shown = parts.map(|(at, part)| if at % 2 == 0 { part.to_owned() } else { hide(part, Text::Value) });
-    shown.collect::<Vec<_>>().join("`")
+    let masked = parts.map(|(at, part)| if at % 2 == 0 { part.to_owned() } else { hide(part, Text::Value) });
+    masked.collect::<Vec<_>>().join("`")
 }
 
 #[cfg(test)]

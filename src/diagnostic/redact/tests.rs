@@ -1,7 +1,7 @@
 use super::*;
 
 #[test]
-fn names_that_promise_a_secret() {
+fn secret_names_are_recognised() {
     for name in [
         "accessKey",
         "rocketmq.config.secret-key",
@@ -72,7 +72,7 @@ fn secrets_are_found_in_values() {
 }
 
 #[test]
-fn plain_settings_stay_readable() {
+fn ordinary_settings_stay_readable() {
     for text in [
         "apache/rocketmq:5.3.3@sha256:0123",
         "oci://registry:5000/a/b@c",
@@ -96,7 +96,7 @@ fn plain_settings_stay_readable() {
 }
 
 #[test]
-fn lines_of_files_tell_more() {
+fn file_lines_use_stricter_rules() {
     for (text, want) in [
         ("- name: A\n  value: X\n", "- name: A\n  value: ********\n"),
         ("{name: A, value: X}", "{name: A, value: ********"),
@@ -118,7 +118,7 @@ fn lines_of_files_tell_more() {
 }
 
 #[test]
-fn a_message_is_hidden_where_it_quotes() {
+fn messages_are_masked_between_backticks() {
     for (text, want) in [
         ("`a` is `password=X`, but `b` is expected", "`a` is `password=********`, but `b` is expected"),
         ("password: see `a`", "password: see `a`"),

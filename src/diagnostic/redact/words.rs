@@ -43,17 +43,17 @@ impl Words<'_> {
         let (mut hidden, mut context, mut end) = (Vec::<Range<usize>>::new(), Context::Unknown, start);
         for range in words(line).into_iter().filter(|word| word.start >= start) {
             let text = |range| line.get(range).unwrap_or_default();
-            let (gap, word, rest) = (text(end..range.start), text(range.clone()), text(range.end..line.len()));
+            let (separator, word, rest) = (text(end..range.start), text(range.clone()), text(range.end..line.len()));
             let is_new_command =
                 word.starts_with(['&', '|', '>']) || word.len() > 1 && word.starts_with('-') && !is_number(word);
-            if context == Context::Setting && (ends_setting(gap) || is_new_command) {
+            if context == Context::Setting && (ends_setting(separator) || is_new_command) {
                 context = Context::Unknown;
             }
             let shown;
-            (shown, context) = self.judge(word, rest, context);
+            (shown, context) = self.classify(word, rest, context);
             match hidden.last_mut() {
                 _ if shown == word.len() => {}
-                Some(last) if shown == 0 && last.end == end && gap.trim().is_empty() => last.end = range.end,
+                Some(last) if shown == 0 && last.end == end && separator.trim().is_empty() => last.end = range.end,
                 _ => hidden.push(range.start + shown..range.end),
             }
             end = range.end;
@@ -62,7 +62,7 @@ impl Words<'_> {
     }
 
     /// Returns how many leading bytes of a word may be shown, and the context for the next word.
-    fn judge(&self, word: &str, rest: &str, context: Context) -> (usize, Context) {
+    fn classify(&self, word: &str, rest: &str, context: Context) -> (usize, Context) {
         let all = word.len();
         if context == Context::Setting {
             return (all, if word.ends_with(';') { Context::Unknown } else { context });
@@ -103,19 +103,19 @@ impl Words<'_> {
 
 /// Splits a line at whitespace, quotes, brackets, commas and backslash escapes.
 pub(crate) fn words(line: &str) -> Vec<Range<usize>> {
-    let (mut found, mut is_escaped) = (Vec::<Range<usize>>::new(), false);
+    let (mut ranges, mut is_escaped) = (Vec::<Range<usize>>::new(), false);
     for (index, character) in line.char_indices() {
         let is_escape = is_escaped && matches!(character, 'n' | 'r' | 't');
         is_escaped = character == '\\' && !is_escaped;
         if is_escape || character.is_whitespace() || "\\\"',[]{}".contains(character) {
             continue;
         }
-        match found.last_mut().filter(|last| last.end == index) {
+        match ranges.last_mut().filter(|last| last.end == index) {
             Some(last) => last.end += character.len_utf8(),
-            None => found.push(index..index + character.len_utf8()),
+            None => ranges.push(index..index + character.len_utf8()),
         }
     }
-    found
+    ranges
 }
 
 /// Like [`words`], but returns the strings instead of their ranges.
@@ -125,18 +125,19 @@ pub(crate) fn word_texts(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns the name in `key:` or `"key":`.
 pub(crate) fn yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
-    let is_quoted = rest.trim_start_matches('\\').strip_prefix('"').is_some_and(|it| it.trim_start().starts_with(':'));
+    let is_quoted =
+        rest.trim_start_matches('\\').strip_prefix('"').is_some_and(|next| next.trim_start().starts_with(':'));
     let key = if is_quoted { word } else { word.strip_suffix(':')? };
-    let is_part = |character: char| character.is_ascii_alphanumeric() || "._-/".contains(character);
-    (key.starts_with(|first: char| first.is_ascii_alphabetic()) && key.chars().all(is_part)).then_some(key)
+    let is_allowed = |character: char| character.is_ascii_alphanumeric() || "._-/".contains(character);
+    (key.starts_with(|first: char| first.is_ascii_alphabetic()) && key.chars().all(is_allowed)).then_some(key)
 }
 
-fn ends_setting(gap: &str) -> bool {
-    gap.contains(['"', '\'', ']'])
-        || gap.contains(", ")
-        || gap.contains('\n')
-        || gap.contains("\\n")
-        || gap.contains("\\r")
+fn ends_setting(separator: &str) -> bool {
+    separator.contains(['"', '\'', ']'])
+        || separator.contains(", ")
+        || separator.contains('\n')
+        || separator.contains("\\n")
+        || separator.contains("\\r")
 }
 
 fn is_number(word: &str) -> bool {

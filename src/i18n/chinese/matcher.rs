@@ -14,19 +14,22 @@ const MAX_DEPTH: usize = 4;
 pub fn sentence(english: &str) -> Option<String> {
     // The post-render report joins the notes about a config file as "line 1: …, line 2: …".
     let notes = english.split(", line ").enumerate().map(|(index, note)| match index {
-        0 => translate(&TABLES, note, MAX_DEPTH),
-        _ => translate(&TABLES, &format!("line {note}"), MAX_DEPTH),
+        0 => match_tables(&TABLES, note, MAX_DEPTH),
+        _ => match_tables(&TABLES, &format!("line {note}"), MAX_DEPTH),
     });
-    notes.collect::<Option<Vec<_>>>().map(|notes| notes.join("，")).or_else(|| translate(&TABLES, english, MAX_DEPTH))
+    notes
+        .collect::<Option<Vec<_>>>()
+        .map(|notes| notes.join("，"))
+        .or_else(|| match_tables(&TABLES, english, MAX_DEPTH))
 }
 
 /// Translates the text that clap generates in one line of help or of a usage error.
 #[cfg(feature = "cli")]
 pub(crate) fn translate_clap(english: &str) -> Option<String> {
-    translate(&[super::CLAP], english, MAX_DEPTH)
+    match_tables(&[super::CLAP], english, MAX_DEPTH)
 }
 
-fn translate(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
+fn match_tables(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
     let depth = depth.checked_sub(1)?;
     // If several templates match, the longest is the most specific.
     let matches = tables
@@ -35,7 +38,7 @@ fn translate(tables: &[&'static str], english: &str, depth: usize) -> Option<Str
         .flat_map(entries)
         .filter_map(|(template, chinese)| Some((template.len(), chinese, match_args(template, english)?)));
     let (_, chinese, args) = matches.max_by_key(|(length, ..)| *length)?;
-    Some(substitute(chinese, &args, |arg| translate(tables, arg, depth)))
+    Some(substitute(chinese, &args, |arg| match_tables(tables, arg, depth)))
 }
 
 /// Returns the text at each placeholder, if `text` matches the template.

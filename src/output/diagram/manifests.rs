@@ -2,9 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::picture::{Copies, Groups, Mark, Node, POSITIONS, Picture, Pod, Port, ROW, Row, short, store};
-use super::said;
-use super::steps::client;
+use super::hops::client;
+use super::labels;
+use super::model::{
+    Groups, MAX_STANDALONE_IN_ROW, Node, POSITIONS, Picture, Pod, PodFinding, Port, Replication, Row, storage_label,
+    strip_cluster_name,
+};
 use crate::cluster::Role;
 use crate::cluster::model::{Brokers, Fault, Model, Team};
 use crate::cluster::reach::Access;
@@ -12,193 +15,214 @@ use crate::diagnostic::{Diagnostic, Severity};
 
 impl Picture {
     /// Builds the diagram of discovered workloads. Without `access`, the diagram has no clients.
-    pub fn of_manifests(model: &Model, access: Option<&Access>, faults: &[Fault]) -> Self {
-        let scene = Scene::of(model, access, faults);
-        let teams: Vec<&Team> = model.brokers.iter().flat_map(|one| &one.teams).collect();
-        let is_row = teams.len() <= ROW && teams.iter().all(|team| team.pods.len() == 1);
-        let nodes = named_nodes(&teams);
-        let rows = [
-            (Role::NameServer, said::NAME_SERVERS, model.registries.iter().collect::<Vec<&Team>>()),
-            (Role::Controller, said::CONTROLLERS, model.controllers.iter().map(|found| &found.team).collect()),
-        ];
-        let is_elsewhere = |team: &&Team| model.registries.iter().all(|other| other.name != team.name);
-        let rows = rows.map(|(role, title, teams)| {
-            let own = teams.into_iter().filter(|team| role == Role::NameServer || is_elsewhere(team));
-            let title = if role == Role::NameServer && model.controllers.iter().any(|one| !is_elsewhere(&&one.team)) {
-                said::NAME_SERVERS_ELECT
-            } else {
-                title
-            };
-            Row { role, title, pods: own.flat_map(|team| scene.pods(team, &nodes)).collect() }
-        });
+    pub fn of_manifests(model: &Model, access: Option<&Access>, findings: &[Fault]) -> Self {
+        let builder = PodBuilder::new(model, access, findings);
+        let groups: Vec<&Team> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
+        let is_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
+        let nodes = named_nodes(&groups);
         let mut brokers: Vec<Vec<Pod>> = Vec::new();
-        for one in &model.brokers {
-            match one.known_teams() {
-                Ok(teams) => brokers.extend(teams.iter().map(|team| scene.pods(team, &nodes))),
-                Err(_) => brokers.push(vec![scene.whole(one)]),
+        for workload in &model.brokers {
+            match workload.known_teams() {
+                Ok(groups) => brokers.extend(groups.iter().map(|group| builder.pods(group, &nodes))),
+                Err(_) => brokers.push(vec![builder.collapsed(workload)]),
             }
         }
-        if is_row && brokers.len() == teams.len() {
+        if is_row && brokers.len() == groups.len() {
             brokers = vec![brokers.concat()];
         }
-        let picture = Self {
-            version: same(model.brokers.iter().map(|one| one.version.as_ref().ok().map(|version| version.to_string()))),
+        let diagram = Self {
+            version: common_value(
+                model.brokers.iter().map(|workload| workload.version.as_ref().ok().map(|version| version.to_string())),
+            ),
             namespace: access.map(|access| access.release.namespace.clone()),
-            copies: copies(model),
-            is_one_node: nodes.is_empty() && may_share(&teams, &model.registries),
+            replication: replication(model),
+            is_one_node: nodes.is_empty() && may_share_node(&groups, &model.registries),
             nodes: nodes.iter().map(|name| Node { name: name.clone(), address: String::new() }).collect(),
-            is_placed: true,
-            rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
+            has_placement: true,
+            rows: builder.rows(model, &nodes),
             groups: Groups {
-                mode: same(model.brokers.iter().map(|one| one.mode.as_ref().ok().copied())),
+                mode: common_value(model.brokers.iter().map(|workload| workload.mode.as_ref().ok().copied())),
                 brokers,
-                store: same(model.brokers.iter().map(|one| Some(store(**one.store.as_ref().ok()?))))
-                    .map(|store| (store, same(model.brokers.iter().map(|one| one.claim_size.as_deref().copied())))),
-                memory: same(memories(model)),
+                store: common_value(
+                    model.brokers.iter().map(|workload| Some(storage_label(**workload.store.as_ref().ok()?))),
+                )
+                .map(|store| {
+                    (store, common_value(model.brokers.iter().map(|workload| workload.claim_size.as_deref().copied())))
+                }),
+                memory: common_value(memory_requests(model)),
             },
-            loose: scene.loose(model),
+            unpinned: builder.unpinned_pods(model),
             clients: access
                 .iter()
                 .flat_map(|access| POSITIONS.map(|from| client(access, &access.reach(from))))
                 .collect(),
-            findings: scene.rest(),
-            gone: Vec::new(),
-            name: scene.name,
+            findings: builder.general_findings(),
+            failed: Vec::new(),
+            name: builder.name,
         };
-        picture.despite(faults)
+        diagram.with_errors(findings)
     }
 }
 
 /// Creates the Pods of a diagram, with their ports and findings.
-struct Scene<'a> {
+struct PodBuilder<'a> {
     /// The common prefix of all workload names.
     name: String,
     access: Option<&'a Access>,
-    faults: &'a [Fault],
+    findings: &'a [Fault],
     workloads: Vec<String>,
 }
 
-impl<'a> Scene<'a> {
-    fn of(model: &Model, access: Option<&'a Access>, faults: &'a [Fault]) -> Self {
+impl<'a> PodBuilder<'a> {
+    fn new(model: &Model, access: Option<&'a Access>, findings: &'a [Fault]) -> Self {
         // A container's name is the label of its workload, such as `Deployment mq/console`.
         let name = |text: &str| text.rsplit([' ', '/']).next().unwrap_or_default().to_owned();
         let workloads: Vec<String> = model.containers.iter().map(|container| name(&container.name)).collect();
-        Self { name: beginning(&workloads), access, faults, workloads }
+        Self { name: common_prefix(&workloads), access, findings, workloads }
+    }
+
+    /// Returns the rows of name servers and standalone controllers, without empty ones.
+    fn rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
+        let rows = [
+            (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&Team>>()),
+            (Role::Controller, labels::CONTROLLERS, model.controllers.iter().map(|set| &set.team).collect()),
+        ];
+        let is_standalone = |group: &&Team| model.registries.iter().all(|other| other.name != group.name);
+        let rows = rows.map(|(role, title, groups)| {
+            let matching = groups.into_iter().filter(|group| role == Role::NameServer || is_standalone(group));
+            let title = if role == Role::NameServer && model.controllers.iter().any(|set| !is_standalone(&&set.team)) {
+                labels::NAME_SERVERS_WITH_CONTROLLERS
+            } else {
+                title
+            };
+            Row { role, title, pods: matching.flat_map(|group| self.pods(group, nodes)).collect() }
+        });
+        rows.into_iter().filter(|row| !row.pods.is_empty()).collect()
     }
 
     /// Returns the Pods of a group, each with its ports and in the column of its node.
-    fn pods(&self, team: &Team, nodes: &[String]) -> Vec<Pod> {
-        let at = |number: usize| nodes.iter().position(|node| Some(node) == team.nodes.get(number));
-        let pods = team.pods.iter().enumerate();
-        pods.map(|(number, name)| Pod { at: at(number), ..self.pod(name, 1) }).collect()
+    fn pods(&self, group: &Team, nodes: &[String]) -> Vec<Pod> {
+        let column = |number: usize| nodes.iter().position(|node| Some(node) == group.nodes.get(number));
+        let pods = group.pods.iter().enumerate();
+        pods.map(|(number, name)| Pod { column: column(number), ..self.pod(name, 1) }).collect()
     }
 
     fn pod(&self, name: &str, count: u32) -> Pod {
-        let ends = self.access.iter().flat_map(|access| access.endpoints.iter().chain(&access.services));
-        let own = ends.filter(|end| end.pod == name);
-        let ports = own.map(|end| Port { inside: end.port, outside: end.outside.as_ref().map(|outside| outside.port) });
-        Pod { ports: ports.collect(), faults: self.faults(name), ..Pod::of(short(&self.name, name), count) }
+        let endpoints = self.access.iter().flat_map(|access| access.endpoints.iter().chain(&access.services));
+        let matching = endpoints.filter(|endpoint| endpoint.pod == name);
+        let ports = matching.map(|endpoint| Port {
+            inside: endpoint.port,
+            outside: endpoint.outside.as_ref().map(|outside| outside.port),
+        });
+        Pod {
+            ports: ports.collect(),
+            findings: self.pod_findings(name),
+            ..Pod::new(strip_cluster_name(&self.name, name), count)
+        }
     }
 
     /// Returns all brokers of a workload as one box, for a workload whose groups are unknown.
-    fn whole(&self, brokers: &Brokers) -> Pod {
+    fn collapsed(&self, brokers: &Brokers) -> Pod {
         let name = brokers.label.rsplit([' ', '/']).next().unwrap_or_default();
         self.pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
     }
 
     /// Returns one box per workload that runs no name server, controller or broker. Sidecars get no box.
-    fn loose(&self, model: &Model) -> Vec<Pod> {
+    fn unpinned_pods(&self, model: &Model) -> Vec<Pod> {
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
         let mut drawn = BTreeSet::new();
-        drawn.extend(model.containers.iter().filter(|one| is_server(one.role)).map(|server| &server.name));
-        let own = model.containers.iter().zip(&self.workloads).filter(|(container, _)| drawn.insert(&container.name));
+        drawn.extend(model.containers.iter().filter(|container| is_server(container.role)).map(|server| &server.name));
+        let matching =
+            model.containers.iter().zip(&self.workloads).filter(|(container, _)| drawn.insert(&container.name));
         let count = |name: &String| {
-            let team = model.proxies.iter().map(|proxies| &proxies.team).find(|team| team.name == *name);
-            team.map_or(1, |team| u32::try_from(team.pods.len()).unwrap_or(u32::MAX))
+            let group = model.proxies.iter().map(|proxies| &proxies.team).find(|group| group.name == *name);
+            group.map_or(1, |group| u32::try_from(group.pods.len()).unwrap_or(u32::MAX))
         };
-        own.map(|(_, name)| self.pod(name, count(name))).collect()
+        matching.map(|(_, name)| self.pod(name, count(name))).collect()
     }
 
-    fn faults(&self, pod: &str) -> Vec<Mark> {
-        let own = self.faults.iter().filter(|fault| fault.workloads.iter().any(|name| makes(name, pod)));
-        Mark::all(&own.map(|fault| (&fault.finding, fault.line)).collect::<Vec<_>>())
+    fn pod_findings(&self, pod: &str) -> Vec<PodFinding> {
+        let matching = self.findings.iter().filter(|entry| entry.workloads.iter().any(|name| owns_pod(name, pod)));
+        PodFinding::from_diagnostics(&matching.map(|entry| (&entry.finding, entry.line)).collect::<Vec<_>>())
     }
 
     /// Returns the warnings and errors that concern no workload. They are shown in the broker row.
-    fn rest(&self) -> Vec<Diagnostic> {
-        let is_shown = |fault: &&Fault| fault.workloads.is_empty() && fault.finding.severity > Severity::Info;
-        self.faults.iter().filter(is_shown).map(|fault| fault.finding.clone().path(Role::Broker.section())).collect()
+    fn general_findings(&self) -> Vec<Diagnostic> {
+        let is_shown = |entry: &&Fault| entry.workloads.is_empty() && entry.finding.severity > Severity::Info;
+        self.findings.iter().filter(is_shown).map(|entry| entry.finding.clone().path(Role::Broker.section())).collect()
     }
 }
 
 /// Returns true if the Pod name is the workload name, optionally followed by an ordinal.
-fn makes(workload: &str, pod: &str) -> bool {
+fn owns_pod(workload: &str, pod: &str) -> bool {
     let number = pod.strip_prefix(workload).map(|rest| rest.strip_prefix('-').unwrap_or(rest));
-    number.is_some_and(|number| number.chars().all(|one| one.is_ascii_digit()))
+    number.is_some_and(|number| number.chars().all(|ch| ch.is_ascii_digit()))
 }
 
 /// Returns the longest hyphen-separated prefix that all names share. It is empty for fewer than two names.
-fn beginning(names: &[String]) -> String {
+fn common_prefix(names: &[String]) -> String {
     let [first, rest @ ..] = names else { return String::new() };
-    let mut words: Vec<&str> = first.split('-').collect();
-    while !words.is_empty() {
-        let begin = format!("{}-", words.join("-"));
-        if !rest.is_empty() && names.iter().all(|name| name.starts_with(&begin)) {
-            return words.join("-");
+    let mut segments: Vec<&str> = first.split('-').collect();
+    while !segments.is_empty() {
+        let prefix = format!("{}-", segments.join("-"));
+        if !rest.is_empty() && names.iter().all(|name| name.starts_with(&prefix)) {
+            return segments.join("-");
         }
-        words.pop();
+        segments.pop();
     }
     String::new()
 }
 
 /// Returns the node names, if the manifests assign every broker to a node.
-fn named_nodes(teams: &[&Team]) -> Vec<String> {
+fn named_nodes(groups: &[&Team]) -> Vec<String> {
     let mut nodes = BTreeSet::new();
-    for team in teams {
-        if team.nodes.len() != team.pods.len() {
+    for group in groups {
+        if group.nodes.len() != group.pods.len() {
             return Vec::new();
         }
-        nodes.extend(&team.nodes);
+        nodes.extend(&group.nodes);
     }
     nodes.into_iter().cloned().collect()
 }
 
 /// Returns true if no anti-affinity spreads the brokers across nodes. With a single broker, the name servers decide.
-fn may_share(brokers: &[&Team], name_servers: &[Team]) -> bool {
-    let is_several = |team: &&&Team| team.pods.len() > 1;
+fn may_share_node(brokers: &[&Team], name_servers: &[Team]) -> bool {
+    let is_several = |group: &&&Team| group.pods.len() > 1;
     if let Some(several) = brokers.iter().find(is_several) {
         return !several.is_apart;
     }
     match brokers {
-        [first, _, ..] => brokers.iter().any(|team| team.circle.is_none() || team.circle != first.circle),
-        _ => name_servers.iter().any(|team| team.pods.len() > 1 && !team.is_apart),
+        [first, _, ..] => brokers.iter().any(|group| group.circle.is_none() || group.circle != first.circle),
+        _ => name_servers.iter().any(|group| group.pods.len() > 1 && !group.is_apart),
     }
 }
 
 /// Returns the common value, if all items are known and equal.
-fn same<T: PartialEq>(mut all: impl Iterator<Item = Option<T>>) -> Option<T> {
+fn common_value<T: PartialEq>(mut all: impl Iterator<Item = Option<T>>) -> Option<T> {
     let first = all.next()??;
     all.all(|other| other.as_ref() == Some(&first)).then_some(first)
 }
 
-fn memories(model: &Model) -> impl Iterator<Item = Option<u64>> {
+fn memory_requests(model: &Model) -> impl Iterator<Item = Option<u64>> {
     let brokers = model.containers.iter().filter(|container| container.role == Role::Broker);
     brokers.map(|broker| Some(broker.memory.resources.requests.get("memory")?.units()))
 }
 
 /// Returns the replication of the broker group that tolerates the fewest failures.
-fn copies(model: &Model) -> Option<Copies> {
-    let controllers = model.controllers.iter().map(|found| *found.replicas).min();
-    let mut least: Option<Copies> = None;
+fn replication(model: &Model) -> Option<Replication> {
+    let controllers = model.controllers.iter().map(|controllers| *controllers.replicas).min();
+    let mut weakest: Option<Replication> = None;
     for brokers in &model.brokers {
-        let (teams, mode) = (brokers.known_teams().ok()?, *brokers.mode.as_ref().ok()?);
-        let needs = brokers.acknowledged.as_ref().ok()?.needs;
-        for team in teams {
-            let copies = Copies::of(mode, u32::try_from(team.pods.len()).ok()?, needs, controllers);
-            if least.is_none_or(|known| (copies.spare, copies.count) < (known.spare, known.count)) {
-                least = Some(copies);
+        let (groups, mode) = (brokers.known_teams().ok()?, *brokers.mode.as_ref().ok()?);
+        let min_acks = brokers.acknowledged.as_ref().ok()?.needs;
+        for group in groups {
+            let replication = Replication::new(mode, u32::try_from(group.pods.len()).ok()?, min_acks, controllers);
+            if weakest.is_none_or(|known| {
+                (replication.tolerated_failures, replication.count) < (known.tolerated_failures, known.count)
+            }) {
+                weakest = Some(replication);
             }
         }
     }
-    least
+    weakest
 }

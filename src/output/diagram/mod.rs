@@ -6,20 +6,20 @@
 
 mod client;
 mod config;
-mod loss;
+mod hops;
+mod labels;
 mod manifests;
+mod model;
 mod narrow;
+mod outage;
 mod panel;
-mod pen;
-mod picture;
 mod ports;
-mod said;
-mod steps;
+mod svg_writer;
 mod wide;
 
-pub use picture::Picture;
+pub use model::Picture;
 
-use pen::Pen;
+use svg_writer::SvgWriter;
 
 use crate::i18n::Language;
 use crate::macros::words;
@@ -50,43 +50,44 @@ const COLOURS: &str = include_str!("colours.css");
 const SHAPES: &str = include_str!("shapes.css");
 
 struct Drawing {
-    pen: Pen,
+    svg: SvgWriter,
     width: i32,
     height: i32,
 }
 
 /// Returns the diagram as an SVG document.
-pub fn svg(picture: &Picture, look: Look) -> String {
-    let Drawing { pen: drawn, width, height } = match look.width {
-        Width::Wide => wide::draw(picture, look.language),
-        Width::Narrow => narrow::draw(picture, look.language),
+pub fn svg(diagram: &Picture, options: Look) -> String {
+    let Drawing { svg: content, width, height } = match options.width {
+        Width::Wide => wide::draw(diagram, options.language),
+        Width::Narrow => narrow::draw(diagram, options.language),
     };
-    let (key, title) = (look.width.word(), said::TITLE.with(look.language, &[&picture.name]));
-    let mut pen = Pen::default();
-    pen.raw(&format!(
+    let (key, title) = (options.width.word(), labels::TITLE.with(options.language, &[&diagram.name]));
+    let mut svg = SvgWriter::default();
+    svg.raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
          role=\"img\" aria-labelledby=\"{key}-title {key}-text\">"
     ));
-    pen.element("title", &format!("{key}-title"), &title);
-    pen.element("desc", &format!("{key}-text"), &description(picture, look.language));
-    if look.is_alone {
-        pen.raw("<style>");
-        pen.raw(COLOURS);
-        pen.raw(SHAPES.trim_end());
-        pen.raw("</style>");
+    svg.element("title", &format!("{key}-title"), &title);
+    svg.element("desc", &format!("{key}-text"), &description(diagram, options.language));
+    if options.is_alone {
+        svg.raw("<style>");
+        svg.raw(COLOURS);
+        svg.raw(SHAPES.trim_end());
+        svg.raw("</style>");
     }
-    pen.rect((0, 0), (width, height), 12, "ground");
-    pen.raw(&drawn.into_text());
-    pen.raw("</svg>\n");
-    pen.into_text()
+    svg.rect((0, 0), (width, height), 12, "ground");
+    svg.raw(&content.into_text());
+    svg.raw("</svg>\n");
+    svg.into_text()
 }
 
 /// Returns the alternative text for screen readers: the replication summary and every client verdict.
-fn description(picture: &Picture, language: Language) -> String {
-    let clients = picture.clients.iter().map(|client| {
-        let who = client::who(client, picture, language);
-        format!("{who}: {}", client::verdict(client, language))
+fn description(diagram: &Picture, language: Language) -> String {
+    let clients = diagram.clients.iter().map(|client| {
+        let title = client::title(client, diagram, language);
+        format!("{title}: {}", client::verdict(client, language))
     });
-    let all: Vec<String> = picture.copies.map(|copies| copies.text(language)).into_iter().chain(clients).collect();
+    let all: Vec<String> =
+        diagram.replication.map(|replication| replication.text(language)).into_iter().chain(clients).collect();
     all.join("; ")
 }

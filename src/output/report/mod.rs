@@ -2,8 +2,8 @@
 //!
 //! Helm 4 discards a post-renderer's stderr, so the report repeats the diagnostics.
 
+mod components;
 mod outline;
-mod parts;
 #[cfg(feature = "cli")]
 pub(crate) mod summary;
 
@@ -26,37 +26,37 @@ pub use super::translator::{Tongue, Translate};
 pub use outline::{Section, outline};
 
 /// Returns the report as text. The report of a failed run has only the diagnostics.
-pub fn text(sources: &Sources, done: &Report<PostRendered>, translate: Translate) -> String {
-    text_in(sources, done, Tongue::from_text(translate))
+pub fn text(sources: &Sources, output: &Report<PostRendered>, translate: Translate) -> String {
+    text_in(sources, output, Tongue::from_text(translate))
 }
 
 /// Like [`text`], but can also translate messages by their templates.
-pub fn text_in(sources: &Sources, done: &Report<PostRendered>, translator: Tongue) -> String {
-    let mut out = Text { text: String::new(), translator };
-    done.value.iter().for_each(|done| out.push_spared(done));
-    out.push_findings(sources, &done.diagnostics);
-    match &done.value {
+pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Tongue) -> String {
+    let mut out = ReportWriter { text: String::new(), translator };
+    output.value.iter().for_each(|output| out.push_not_restarted(output));
+    out.push_findings(sources, &output.diagnostics);
+    match &output.value {
         None => out.push("failed: nothing was printed", &[]),
-        Some(done) => {
-            parts::push(&mut out, sources, &done.found);
-            out.push_findings(sources, &done.lint(sources));
-            if done.expanded.is_empty() && done.objects.is_empty() {
+        Some(output) => {
+            components::push(&mut out, sources, &output.found);
+            out.push_findings(sources, &output.lint(sources));
+            if output.expanded.is_empty() && output.objects.is_empty() {
                 out.push("nothing was changed", &[]);
             }
-            done.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
-            done.objects.iter().for_each(|object| out.push_object(object));
+            output.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
+            output.objects.iter().for_each(|object| out.push_object(object));
         }
     }
     out.text
 }
 
 /// Builds the text of a report in the reader's language.
-struct Text {
+struct ReportWriter {
     text: String,
     translator: Tongue,
 }
 
-impl Text {
+impl ReportWriter {
     fn push(&mut self, template: &'static str, args: &[&str]) {
         self.text += &self.translator.format(template, args);
         self.text.push('\n');
@@ -64,30 +64,31 @@ impl Text {
 
     fn push_findings(&mut self, sources: &Sources, findings: &Diagnostics) {
         let positions = Positions::new(sources, findings);
-        findings.iter().for_each(|found| self.push_finding(&positions, found));
+        findings.iter().for_each(|diagnostic| self.push_finding(&positions, diagnostic));
     }
 
     /// Appends a diagnostic with its notes and help, which Helm 4 users cannot see anywhere else.
-    fn push_finding(&mut self, positions: &Positions<'_>, found: &Diagnostic) {
-        let told = |text: &String| {
-            let sentence = found.said.iter().find(|sentence| sentence.as_str() == text);
-            sentence.map_or_else(|| self.translator.fixed(text), |sentence| self.translator.message(sentence))
+    fn push_finding(&mut self, positions: &Positions<'_>, diagnostic: &Diagnostic) {
+        let translate = |text: &String| {
+            let message = diagnostic.said.iter().find(|message| message.as_str() == text);
+            message.map_or_else(|| self.translator.fixed(text), |message| self.translator.message(message))
         };
-        let mut lines = concise::line(positions, found, &told(&found.message));
-        let more = found.notes.iter().map(|note| ("note", note)).chain(found.help.iter().map(|help| ("help", help)));
-        for (word, text) in more {
-            lines += &["  ", word, ": ", &told(text), "\n"].concat();
+        let mut lines = concise::line(positions, diagnostic, &translate(&diagnostic.message));
+        let more =
+            diagnostic.notes.iter().map(|note| ("note", note)).chain(diagnostic.help.iter().map(|help| ("help", help)));
+        for (prefix, text) in more {
+            lines += &["  ", prefix, ": ", &translate(text), "\n"].concat();
         }
         self.text += &lines;
     }
 
     /// Lists the workloads that were skipped because a restart would lose messages. That is urgent, so it comes first.
-    fn push_spared(&mut self, done: &PostRendered) {
-        for object in &done.objects {
-            if let Some(left) = object.left.iter().find(|left| left.why.starts_with(LOSS)) {
+    fn push_not_restarted(&mut self, output: &PostRendered) {
+        for object in &output.objects {
+            if let Some(skipped) = object.left.iter().find(|skipped| skipped.why.starts_with(LOSS)) {
                 self.push(
                     "not restarted: {}: {}",
-                    &[&label(&object.identity, &object.origin), &self.translator.message(&left.why)],
+                    &[&label(&object.identity, &object.origin), &self.translator.message(&skipped.why)],
                 );
             }
         }
@@ -97,10 +98,10 @@ impl Text {
         let objects = &expansion.objects;
         let label = label(&expansion.identity, &expansion.origin);
         self.push("expanded {}: {} objects: {}", &[&label, &objects.len().to_string(), &objects.join(", ")]);
-        self.push_anew(&self.translator.fixed("the list"), expansion.anew);
+        self.push_rewritten(&self.translator.fixed("the list"), expansion.anew);
     }
 
-    fn push_anew(&mut self, what: &str, reason: Option<CannotEdit>) {
+    fn push_rewritten(&mut self, what: &str, reason: Option<CannotEdit>) {
         if let Some(reason) = reason {
             self.push(
                 "written anew {}: {}; comments inside it are lost",
@@ -110,55 +111,52 @@ impl Text {
     }
 
     fn push_object(&mut self, object: &Changed) {
-        let label = label(&object.identity, &object.origin);
+        let (label, translator) = (label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
             let (before, after) =
-                (self.translator.value(change.before.as_deref()), self.translator.value(change.after.as_deref()));
-            let why = change
-                .why
-                .as_ref()
-                .map(|why| self.translator.format(": {}", &[&self.translator.message(why)]))
-                .unwrap_or_default();
-            let (path, cost) = (one_line(&change.path), self.translator.fixed(cost(change.effect)));
-            let gaps = [&label, &path, &before, &after, &why, change.pass, &cost];
-            self.push("changed {}: {}: {} -> {}{} ({}; {})", &gaps);
+                (translator.value(change.before.as_deref()), translator.value(change.after.as_deref()));
+            let why = change.why.as_ref().map(|why| translator.format(": {}", &[&translator.message(why)]));
+            let (path, effect) = (one_line(&change.path), translator.fixed(describe_effect(change.effect)));
+            let args = [&label, &path, &before, &after, &why.unwrap_or_default(), change.pass, &effect];
+            self.push("changed {}: {}: {} -> {}{} ({}; {})", &args);
         }
         for added in &object.added {
-            let (new, cost) = (one_line(&added.identity.to_string()), self.translator.fixed(cost(added.effect)));
-            self.push("added {} beside {} ({}; {})", &[&new, &label, added.pass, &cost]);
+            let (new, effect) =
+                (one_line(&added.identity.to_string()), translator.fixed(describe_effect(added.effect)));
+            self.push("added {} beside {} ({}; {})", &[&new, &label, added.pass, &effect]);
         }
-        self.push_anew(&label, object.anew);
-        for (why, passes) in left_alone(object) {
+        self.push_rewritten(&label, object.anew);
+        for (why, passes) in skip_reasons(object) {
             self.push("left alone {}: {} ({})", &[&label, &self.translator.message(why), &passes]);
         }
     }
 }
 
 /// Returns each distinct reason for skipping an object, with the names of the passes that gave it.
-pub(super) fn left_alone(object: &Changed) -> Vec<(&Sentence, String)> {
+pub(super) fn skip_reasons(object: &Changed) -> Vec<(&Sentence, String)> {
     let mut reasons: Vec<(&Sentence, String)> = Vec::new();
-    for left in &object.left {
-        match reasons.iter_mut().find(|(known, _)| known.as_str() == left.why.as_str()) {
+    for skipped in &object.left {
+        match reasons.iter_mut().find(|(known, _)| known.as_str() == skipped.why.as_str()) {
             Some((_, passes)) => {
-                let _ = write!(passes, ", {}", left.pass);
+                let _ = write!(passes, ", {}", skipped.pass);
             }
-            None => reasons.push((&left.why, left.pass.to_owned())),
+            None => reasons.push((&skipped.why, skipped.pass.to_owned())),
         }
     }
     reasons
 }
 
 fn label(identity: &Identity, origin: &Origin) -> String {
-    label_of(identity, origin.template())
+    label_with_template(identity, origin.template())
 }
 
-fn label_of(identity: &Identity, template: Option<&str>) -> String {
+fn label_with_template(identity: &Identity, template: Option<&str>) -> String {
     let identity = one_line(&identity.to_string());
     template.map_or_else(|| identity.clone(), |template| format!("{identity} ({})", one_line(template)))
 }
 
 /// Describes the effect of a change on running Pods.
-pub(super) fn cost(effect: Effect) -> &'static str {
+pub(super) fn describe_effect(effect: Effect) -> &'static str {
     match effect {
         Effect::None => "nothing restarts",
         Effect::RollingRestart => "its Pods restart one after another",
@@ -168,35 +166,37 @@ pub(super) fn cost(effect: Effect) -> &'static str {
 }
 
 /// Returns a sentence suffix that explains why a document lost its comments.
-pub(super) fn anew(reason: CannotEdit) -> String {
+pub(super) fn rewrite_note(reason: CannotEdit) -> String {
     format!("; the document is written anew, without the comments inside it: {reason}")
 }
 
-pub(super) fn shown(value: Option<&str>) -> String {
+pub(super) fn display_value(value: Option<&str>) -> String {
     value.map_or_else(|| "nothing".to_owned(), one_line)
 }
 
 /// Returns the report as one JSON object.
-pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
-    let result = done.value.as_ref();
-    let lint = result.map(|done| done.lint(sources)).unwrap_or_default();
-    let objects = result.map_or(&[][..], |done| &done.objects);
-    let (found, unsure) = result.map(|done| parts::entries(sources, &done.found)).unwrap_or_default();
+pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
+    let result = output.value.as_ref();
+    let lint = result.map(|output| output.lint(sources)).unwrap_or_default();
+    let objects = result.map_or(&[][..], |output| &output.objects);
+    let (found, unsure) = result.map(|output| components::entries(sources, &output.found)).unwrap_or_default();
     let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
-    let expansions = result.iter().flat_map(|done| &done.expanded);
-    let expanded =
-        expansions.map(|one| ExpandedEntry { object: entry(&one.identity, &one.origin), objects: &one.objects });
+    let expansions = result.iter().flat_map(|output| &output.expanded);
+    let expanded = expansions.map(|expansion| ExpandedEntry {
+        object: entry(&expansion.identity, &expansion.origin),
+        objects: &expansion.objects,
+    });
     let report = Entries {
         ok: result.is_some(),
-        findings: json::findings(sources, &done.diagnostics),
+        findings: json::findings(sources, &output.diagnostics),
         found,
         lint: json::findings(sources, &lint),
         unsure,
         expanded: expanded.collect(),
         added: objects.iter().flat_map(added).collect(),
         changed: objects.iter().flat_map(changes).collect(),
-        left_alone: objects.iter().flat_map(left).collect(),
-        edits: result.iter().flat_map(|done| &done.edits).map(edit).collect(),
+        left_alone: objects.iter().flat_map(skipped_entries).collect(),
+        edits: result.iter().flat_map(|output| &output.edits).map(edit).collect(),
     };
     json::document(&report)
 }
@@ -206,13 +206,13 @@ pub fn json(sources: &Sources, done: &Report<PostRendered>) -> String {
 struct Entries<'a> {
     ok: bool,
     findings: Vec<Finding<'a>>,
-    found: Vec<parts::PartEntry<'a>>,
+    found: Vec<components::ComponentEntry<'a>>,
     lint: Vec<Finding<'a>>,
-    unsure: Vec<parts::PartEntry<'a>>,
+    unsure: Vec<components::ComponentEntry<'a>>,
     expanded: Vec<ExpandedEntry<'a>>,
     added: Vec<AddedEntry<'a>>,
     changed: Vec<ChangedEntry<'a>>,
-    left_alone: Vec<LeftEntry<'a>>,
+    left_alone: Vec<SkippedEntry<'a>>,
     edits: Vec<ByteEdit>,
 }
 
@@ -249,10 +249,10 @@ struct AddedEntry<'a> {
 }
 
 #[derive(Serialize)]
-struct LeftEntry<'a> {
+struct SkippedEntry<'a> {
     object: ObjectEntry<'a>,
     #[serde(flatten)]
-    left: &'a Left,
+    skipped: &'a Left,
 }
 
 /// A byte range of the input that was replaced.
@@ -285,6 +285,6 @@ fn added(object: &Changed) -> impl Iterator<Item = AddedEntry<'_>> {
     })
 }
 
-fn left(object: &Changed) -> impl Iterator<Item = LeftEntry<'_>> {
-    object.left.iter().map(|left| LeftEntry { object: entry(&object.identity, &object.origin), left })
+fn skipped_entries(object: &Changed) -> impl Iterator<Item = SkippedEntry<'_>> {
+    object.left.iter().map(|skipped| SkippedEntry { object: entry(&object.identity, &object.origin), skipped })
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::parts::{Positions, parts, reasons};
-use super::{Tongue, left_alone};
+use super::components::{EvidencePositions, components, evidence_text};
+use super::{Tongue, skip_reasons};
 use crate::analysis::discovery::LOSS;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents::Identity;
@@ -64,31 +64,32 @@ struct Skipped {
 }
 
 /// Returns one section for each object in the report, without findings. Objects that risk message loss come first.
-pub fn outline(sources: &Sources, done: &PostRendered, translator: Tongue) -> Vec<Section> {
-    let positions = Positions::of(sources, &done.found);
-    let mut all = Sections::default();
-    for (part, workload) in parts(&done.found) {
-        let container = part.container.as_ref().map(|container| one_line(&container.name));
-        let because = reasons(translator, &positions, &part.evidence);
-        let entry = Recognised { role: Some(part.role.word()), container, because };
-        all.update(&workload.identity, workload.template.as_deref(), |own| own.recognised.push(entry));
+pub fn outline(sources: &Sources, output: &PostRendered, translator: Tongue) -> Vec<Section> {
+    let positions = EvidencePositions::new(sources, &output.found);
+    let mut sections = Sections::default();
+    for (component, workload) in components(&output.found) {
+        let container = component.container.as_ref().map(|container| one_line(&container.name));
+        let because = evidence_text(translator, &positions, &component.evidence);
+        let entry = Recognised { role: Some(component.role.word()), container, because };
+        sections.update(&workload.identity, workload.template.as_deref(), |section| section.recognised.push(entry));
     }
-    for unsure in &done.found.unsure {
-        let because = reasons(translator, &positions, &unsure.evidence);
-        let entry = Recognised { role: None, container: Some(one_line(&unsure.container)), because };
-        all.update(&unsure.identity, unsure.template.as_deref(), |own| own.recognised.push(entry));
+    for unclassified in &output.found.unsure {
+        let because = evidence_text(translator, &positions, &unclassified.evidence);
+        let entry = Recognised { role: None, container: Some(one_line(&unclassified.container)), because };
+        sections
+            .update(&unclassified.identity, unclassified.template.as_deref(), |section| section.recognised.push(entry));
     }
-    for expansion in &done.expanded {
-        all.update(&expansion.identity, expansion.origin.template(), |own| {
-            own.expanded.clone_from(&expansion.objects);
-            own.is_rewritten |= expansion.anew.is_some();
+    for expansion in &output.expanded {
+        sections.update(&expansion.identity, expansion.origin.template(), |section| {
+            section.expanded.clone_from(&expansion.objects);
+            section.is_rewritten |= expansion.anew.is_some();
         });
     }
-    for object in &done.objects {
-        all.update(&object.identity, object.origin.template(), |own| own.record(object, translator));
+    for object in &output.objects {
+        sections.update(&object.identity, object.origin.template(), |section| section.record(object, translator));
     }
     let (mut urgent, rest): (Vec<Section>, Vec<Section>) =
-        all.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
+        sections.list.into_iter().partition(|section| section.skipped.iter().any(|skipped| skipped.risks_loss));
     urgent.extend(rest);
     urgent
 }
@@ -129,7 +130,7 @@ impl Section {
             pass: added.pass,
             effect: added.effect,
         }));
-        self.skipped.extend(left_alone(object).into_iter().map(|(why, passes)| Skipped {
+        self.skipped.extend(skip_reasons(object).into_iter().map(|(why, passes)| Skipped {
             why: translator.message(why),
             passes,
             risks_loss: why.starts_with(LOSS),

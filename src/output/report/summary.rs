@@ -9,17 +9,20 @@ use crate::pipeline::PostRendered;
 use crate::post_render;
 
 /// Returns how many RocketMQ workloads the hardening passes changed and skipped. `report` is the report file, if any.
-pub(crate) fn hardening(done: &PostRendered, report: Option<&str>) -> Sentence {
+pub(crate) fn hardening(output: &PostRendered, report: Option<&str>) -> Sentence {
     let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
-    let recognised = done.found.workloads.iter().map(|workload| &workload.identity);
+    let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
     let mut unchanged = BTreeSet::new();
-    unchanged.extend(recognised.chain(done.found.unsure.iter().map(|unsure| &unsure.identity)).map(Identity::key));
+    unchanged.extend(
+        recognised.chain(output.found.unsure.iter().map(|unclassified| &unclassified.identity)).map(Identity::key),
+    );
     let (mut changed, mut partly) = (0_usize, 0_usize);
-    for object in &done.objects {
-        let mut passes = object.changes.iter().map(|one| one.pass).chain(object.added.iter().map(|one| one.pass));
+    for object in &output.objects {
+        let mut passes =
+            object.changes.iter().map(|change| change.pass).chain(object.added.iter().map(|added| added.pass));
         if passes.any(is_hardening) && unchanged.remove(&object.identity.key()) {
             changed += 1;
-            partly += usize::from(object.left.iter().any(|left| is_hardening(left.pass)));
+            partly += usize::from(object.left.iter().any(|skipped| is_hardening(skipped.pass)));
         }
     }
     let details =

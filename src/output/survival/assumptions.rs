@@ -1,12 +1,12 @@
 //! The text of the assumptions that an outcome depends on.
 
-use super::list;
+use super::join_names;
 use crate::analysis::survival::{Assumption, Premise};
 use crate::i18n::{Language, Said};
 
 /// Returns an assumption as a sentence.
 pub(super) fn sentence(assumption: &Assumption, language: Language) -> String {
-    wording(assumption.premise).with(language, &[&list(&assumption.subjects, language)])
+    wording(assumption.premise).with(language, &[&join_names(&assumption.subjects, language)])
 }
 
 /// Returns the clause for the first line, if the input cannot confirm the assumption and the outcome depends on it.
@@ -24,7 +24,7 @@ pub(super) fn condition(assumption: &Assumption, language: Language) -> Option<S
         Premise::UnreadValues => Said("your settings ({}) do not change it", "你的设置（{}）不影响结果"),
         _ => return None,
     };
-    Some(clause.with(language, &[&list(&assumption.subjects, language)]))
+    Some(clause.with(language, &[&join_names(&assumption.subjects, language)]))
 }
 
 #[expect(clippy::too_many_lines, reason = "a table of sentences")]

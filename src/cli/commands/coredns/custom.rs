@@ -17,17 +17,17 @@ pub(super) const COMMAND: Subcommand = Subcommand {
 Examples:
   {program} custom --distribution k3s -f values.yaml -n mq | kubectl apply --server-side --field-manager=rmq -f -
   {program} custom --distribution kubespray --nodelocaldns -f values.yaml -n mq",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let distribution = "Your Kubernetes distribution";
     let node_local = "Add what NodeLocal DNSCache needs, if your nodes run it";
     let strategy = "How to add the names: a hosts block, a zone of their own, or rewrite rules. Default: dns.strategy, or what suits the distribution";
     let distributions: Vec<&str> = Distribution::words().collect();
-    inputs::grammar(command).args([
+    inputs::define(command).args([
         flags::choice("distribution", "DISTRIBUTION", &distributions, distribution).required(true),
         flags::switch("nodelocaldns", node_local),
         super::strategy(strategy),
@@ -41,7 +41,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let strategy = text(matches, "strategy").and_then(Strategy::parse);
     let node_local = matches.get_flag("nodelocaldns");
     let printed = cluster.and_then(|cluster| distribution.custom(&cluster, strategy, node_local, io::language()));
-    let printed = session.take(printed)?;
+    let printed = session.check(printed)?;
     session.hint(&printed.beside);
     io::write_stdout(&printed.text)?;
     session.hint_on_terminal(&language::lines(AFTERWARDS));

@@ -24,13 +24,13 @@ Examples:
   {program} merge -f values.yaml --remove Corefile        remove the names again
   kubectl -n kube-system get configmap coredns -o yaml |
     {program} merge -f values.yaml -n mq - | kubectl replace -f -",
-    grammar,
-    check,
+    define,
+    validate,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let strategy =
         "How to add the names: the hosts block, a zone of their own, or rewrite rules. Default: dns.strategy, or hosts";
     let node_local = "The Corefile belongs to NodeLocal DNSCache: make it ask CoreDNS for the names";
@@ -38,7 +38,7 @@ fn grammar(command: Command) -> Command {
     let file = Arg::new("corefile")
         .value_name("FILE")
         .help("Corefile, or manifests with its ConfigMap, or - for stdin; a single argument is the FILE");
-    inputs::grammar(command).args([
+    inputs::define(command).args([
         flags::switch("remove", "Remove the names of this cluster"),
         super::strategy(strategy).conflicts_with("remove"),
         flags::switch("nodelocaldns", node_local).conflicts_with_all(["remove", "strategy"]),
@@ -48,8 +48,8 @@ fn grammar(command: Command) -> Command {
     ])
 }
 
-fn check(matches: &ArgMatches) -> Option<Sentence> {
-    let Some((_, file)) = words(matches) else {
+fn validate(matches: &ArgMatches) -> Option<Sentence> {
+    let Some((_, file)) = positionals(matches) else {
         return Some(say!("a FILE is missing: name a Corefile, or - for stdin"));
     };
     let mut values = matches.get_many::<PathBuf>("values").into_iter().flatten();
@@ -58,7 +58,7 @@ fn check(matches: &ArgMatches) -> Option<Sentence> {
 }
 
 /// Returns the positional arguments NAME and FILE. A single argument is the file.
-fn words(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
+fn positionals(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
     let name = text(matches, "name").map(str::to_owned);
     match (name, matches.get_one::<PathBuf>("corefile")) {
         (name, Some(file)) => Some((name, file.clone())),
@@ -69,11 +69,11 @@ fn words(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)> {
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // `validate` has already rejected a command line without a file.
-    let Some((name, path)) = words(matches) else { return Ok(()) };
+    let Some((name, path)) = positionals(matches) else { return Ok(()) };
     inputs::load(matches, session)?;
     let release = RequestedRelease { name, ..inputs::release(matches, session) };
-    let (file, given, encoding) = inputs::read_to_return(&path)?;
-    let source = session.sources.add(file.clone(), given);
+    let (file, corefile, encoding) = inputs::read_for_editing(&path)?;
+    let source = session.sources.add(file.clone(), corefile);
     let job = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
         (true, _) => Some(Job::Remove),
         (false, true) => Some(Job::AskCoreDns),
@@ -82,7 +82,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let port = matches.get_one::<u16>("port").copied();
     let cluster = pipeline::access(&session.sources, &session.inputs, &release);
     let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, &session.sources, source, job, port));
-    let merged = session.take(inputs::explained(session, source, merged))?;
+    let merged = session.check(inputs::with_pasted_hint(session, source, merged))?;
     if matches.get_flag("diff") {
         let (before, after) = &merged.compared;
         return io::write_stdout_as(encoding.of_lines(), [diff::unified(&file, before, after).as_str()]);

@@ -1,8 +1,8 @@
 //! `rmq coredns`: generates the CoreDNS configuration that resolves the advertised broker names.
 
 mod custom;
-mod lines;
 mod merge;
+mod snippets;
 
 use clap::Arg;
 
@@ -19,8 +19,8 @@ Examples:
   {program} coredns rewrite -f values.yaml                  names point to Services: no addresses to maintain
   {program} coredns custom --distribution k3s -f values.yaml    the way that k3s provides
   {program} coredns merge -f values.yaml Corefile --diff    what would change in your Corefile",
-    below: &[&lines::HOSTS, &lines::ZONE, &lines::REWRITE, &custom::COMMAND, &merge::COMMAND],
-    ..Subcommand::PLAIN
+    subcommands: &[&snippets::HOSTS, &snippets::ZONE, &snippets::REWRITE, &custom::COMMAND, &merge::COMMAND],
+    ..Subcommand::EMPTY
 };
 
 fn strategy(help: &'static str) -> Arg {

@@ -6,7 +6,7 @@ use crate::values::schema::format::{ABSOLUTE_PATH, ADDRESS, Format, NAME, REGIST
 use crate::values::{Mode, Storage, default_at};
 use crate::yaml::Value;
 
-const USUAL_PATH: &str = "/var/lib/rocketmq";
+const DEFAULT_LOCAL_PATH: &str = "/var/lib/rocketmq";
 
 /// Why an answer is rejected.
 pub(in crate::cli::commands) struct InvalidAnswer {
@@ -23,7 +23,7 @@ impl From<InvalidAnswer> for Diagnostics {
 
 /// Parses a release name or a namespace.
 pub(super) fn name(answer: &str) -> Result<String, InvalidAnswer> {
-    in_form(answer, &NAME)
+    parse_format(answer, &NAME)
 }
 
 /// Parses the answer to "May a message be lost when one machine dies?".
@@ -31,7 +31,7 @@ pub(super) fn mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
         "yes" | "y" => Ok(Mode::Standalone),
-        _ => refuse(say!("expected no or yes, found `{}`", answer), "type one of the two words"),
+        _ => reject(say!("expected no or yes, found `{}`", answer), "type one of the two words"),
     }
 }
 
@@ -42,7 +42,7 @@ pub(super) fn nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, Strin
         let next = node(answer, &nodes)?;
         nodes.push(next);
     }
-    enough(&nodes, mode)?;
+    check_node_count(&nodes, mode)?;
     Ok(nodes)
 }
 
@@ -55,12 +55,12 @@ pub(super) fn brokers(mode: Mode) -> usize {
 }
 
 /// Rejects a non-empty list that has fewer nodes than brokers.
-pub(super) fn enough(nodes: &[(String, String)], mode: Mode) -> Result<(), InvalidAnswer> {
-    let (found, expected) = (nodes.len(), brokers(mode));
-    if found == 0 || found >= expected {
+pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result<(), InvalidAnswer> {
+    let (actual, expected) = (nodes.len(), brokers(mode));
+    if actual == 0 || actual >= expected {
         return Ok(());
     }
-    refuse(say!("expected {} nodes, one for each broker, found {}", expected, found), "name the others too")
+    reject(say!("expected {} nodes, one for each broker, found {}", expected, actual), "name the others too")
 }
 
 /// Returns the error for local storage without nodes.
@@ -72,30 +72,33 @@ pub(super) fn no_nodes(mode: Mode) -> Diagnostics {
 /// Parses `NAME=ADDRESS`, and rejects a name that is already in `known`.
 pub(super) fn node(answer: &str, known: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
     let Some((node, address)) = answer.split_once('=') else {
-        return refuse(say!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
+        return reject(say!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
     };
-    let (node, address) = (in_form(node.trim(), &NAME)?, in_form(address.trim(), &ADDRESS)?);
+    let (node, address) = (parse_format(node.trim(), &NAME)?, parse_format(address.trim(), &ADDRESS)?);
     if known.iter().any(|(other, _)| *other == node) {
-        return refuse(say!("the node `{}` is given twice", node), "give each node once");
+        return reject(say!("the node `{}` is given twice", node), "give each node once");
     }
     Ok((node, address))
 }
 
 /// Parses a registry. An empty answer selects the public registries.
 pub(in crate::cli::commands) fn registry(answer: &str) -> Result<String, InvalidAnswer> {
-    if answer.is_empty() { Ok(String::new()) } else { in_form(answer.trim_end_matches('/'), &REGISTRY) }
+    if answer.is_empty() { Ok(String::new()) } else { parse_format(answer.trim_end_matches('/'), &REGISTRY) }
 }
 
-/// Parses a StorageClass name. An empty answer selects the default StorageClass.
+/// Parses a `StorageClass` name. An empty answer selects the default `StorageClass`.
 pub(super) fn storage_class(answer: &str) -> Result<Storage, InvalidAnswer> {
-    let class = if answer.is_empty() { String::new() } else { in_form(answer, &NAME)? };
+    let class = if answer.is_empty() { String::new() } else { parse_format(answer, &NAME)? };
     Ok(Storage::Claim(class))
 }
 
 /// Parses the directory of local volumes. An empty answer selects the default path.
 pub(super) fn path(answer: &str) -> Result<Storage, InvalidAnswer> {
-    let path =
-        if answer.is_empty() { USUAL_PATH.to_owned() } else { in_form(answer.trim_end_matches('/'), &ABSOLUTE_PATH)? };
+    let path = if answer.is_empty() {
+        DEFAULT_LOCAL_PATH.to_owned()
+    } else {
+        parse_format(answer.trim_end_matches('/'), &ABSOLUTE_PATH)?
+    };
     Ok(Storage::Local(path))
 }
 
@@ -104,24 +107,24 @@ pub(super) fn is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     match answer {
         "claim" => Ok(false),
         "local" => Ok(true),
-        _ => refuse(say!("expected claim or local, found `{}`", answer), "type one of the two words"),
+        _ => reject(say!("expected claim or local, found `{}`", answer), "type one of the two words"),
     }
 }
 
-fn in_form(answer: &str, form: &Format) -> Result<String, InvalidAnswer> {
-    match (form.check)(answer) {
+fn parse_format(answer: &str, format: &Format) -> Result<String, InvalidAnswer> {
+    match (format.check)(answer) {
         Ok(()) => Ok(answer.to_owned()),
-        Err(Refusal::Plain) => refuse(expected(answer, form), form.help),
-        Err(Refusal::Because(help)) => refuse(expected(answer, form), help),
+        Err(Refusal::Plain) => reject(mismatch(answer, format), format.help),
+        Err(Refusal::Because(help)) => reject(mismatch(answer, format), help),
     }
 }
 
-fn expected(answer: &str, form: &Format) -> Sentence {
+fn mismatch(answer: &str, format: &Format) -> Sentence {
     // The text before an `@` may be a password.
-    let shown = answer.rsplit_once('@').map_or(answer.to_owned(), |(_, host)| format!("{MASK}@{host}"));
-    say!("expected {}, found `{}`", form.expected, shown)
+    let masked = answer.rsplit_once('@').map_or(answer.to_owned(), |(_, host)| format!("{MASK}@{host}"));
+    say!("expected {}, found `{}`", format.expected, masked)
 }
 
-fn refuse<T>(message: Sentence, help: &'static str) -> Result<T, InvalidAnswer> {
+fn reject<T>(message: Sentence, help: &'static str) -> Result<T, InvalidAnswer> {
     Err(InvalidAnswer { message, help })
 }

@@ -1,7 +1,7 @@
 //! `rmq init`: creates a values file from flags or interactive prompts.
 
 pub(super) mod answer;
-mod question;
+mod prompt;
 
 use std::path::PathBuf;
 
@@ -18,7 +18,7 @@ use super::{Subcommand, inputs, paths, text, texts};
 use crate::cli::emit::Session;
 use crate::cli::io;
 use answer::InvalidAnswer;
-use question::{Dialogue, Terminal};
+use prompt::{Dialogue, Terminal};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "init",
@@ -31,13 +31,13 @@ Examples:
   {program} init values.yaml --mode standalone
   {program} init values.yaml --node node1=192.168.1.176 --node node2=192.168.1.177 --node node3=192.168.1.178
   {program} init --registry registry.example:5000 --storage local --path /data/rocketmq > values.yaml",
-    grammar,
-    check,
+    define,
+    validate,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let storage = "Where messages are stored: in PersistentVolumeClaims, or in folders on the nodes";
     let mode = "How messages are copied, and what happens when a broker fails; default: controller";
     let language = "Language of the comments; default: from $LANG";
@@ -58,7 +58,7 @@ fn grammar(command: Command) -> Command {
     ])
 }
 
-fn check(matches: &ArgMatches) -> Option<Sentence> {
+fn validate(matches: &ArgMatches) -> Option<Sentence> {
     match (text(matches, "storage"), text(matches, "storage-class"), text(matches, "path")) {
         (_, Some(_), Some(_)) => Some(say!("`--storage-class` belongs to claims, `--path` to local storage")),
         (Some("local"), Some(_), _) => Some(say!("`--storage-class` has no effect on `--storage local`")),
@@ -68,16 +68,16 @@ fn check(matches: &ArgMatches) -> Option<Sentence> {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let file = written(matches);
+    let file = output_file(matches);
     let is_forced = matches.get_flag("force");
     if !is_forced && let Some(path) = file {
-        io::expect_free(path, "give another name, or `--force` to overwrite it")?;
+        io::ensure_absent(path, "give another name, or `--force` to overwrite it")?;
     }
     let mut terminal = Terminal;
-    let person = io::is_interactive().then_some(&mut terminal as &mut dyn Dialogue);
-    let starter = starter(matches, person, session)?;
+    let dialogue = io::is_interactive().then_some(&mut terminal as &mut dyn Dialogue);
+    let starter = starter(matches, dialogue, session)?;
     let text = values::starter(&starter);
-    prove(&text, &starter, session)?;
+    verify_renders(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
     let next = format!("{} {}", session.caller.program, starter.render());
@@ -86,12 +86,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 }
 
 /// Returns the output file; `None` for stdout.
-fn written(matches: &ArgMatches) -> Option<&PathBuf> {
+fn output_file(matches: &ArgMatches) -> Option<&PathBuf> {
     matches.get_one("file").filter(|path: &&PathBuf| !inputs::is_stdin(path))
 }
 
 /// Renders the generated values, so that contradictory answers fail before the file is written.
-fn prove(text: &str, starter: &Starter, session: &mut Session) -> Result<(), Diagnostics> {
+fn verify_renders(text: &str, starter: &Starter, session: &mut Session) -> Result<(), Diagnostics> {
     let source = session.sources.add(starter.file.as_str(), text);
     let release = RequestedRelease {
         name: Some(starter.name.clone()),
@@ -105,38 +105,38 @@ fn prove(text: &str, starter: &Starter, session: &mut Session) -> Result<(), Dia
 
 fn starter(
     matches: &ArgMatches,
-    mut person: Option<&mut dyn Dialogue>,
+    mut dialogue: Option<&mut dyn Dialogue>,
     session: &Session,
 ) -> Result<Starter, Diagnostics> {
     let owned = |name| text(matches, name).unwrap_or_default().to_owned();
     let name = answer::name(&owned("name"))?;
     let namespace = text(matches, "namespace").or(session.caller.helm_namespace.as_deref());
     let namespace = answer::name(namespace.unwrap_or("default"))?;
-    let mode = match (text(matches, "mode").and_then(Mode::parse), person.as_deref_mut()) {
-        (None, Some(person)) => question::mode(person)?,
+    let mode = match (text(matches, "mode").and_then(Mode::parse), dialogue.as_deref_mut()) {
+        (None, Some(dialogue)) => prompt::mode(dialogue)?,
         (given, _) => given.unwrap_or(Mode::Controller),
     };
     let given = answer::nodes(&texts(matches, "node"), mode)?;
-    let nodes = match person.as_deref_mut() {
-        Some(person) if given.is_empty() => question::nodes(person, mode)?,
+    let nodes = match dialogue.as_deref_mut() {
+        Some(dialogue) if given.is_empty() => prompt::nodes(dialogue, mode)?,
         _ => given,
     };
-    let registry = match (text(matches, "registry"), person.as_deref_mut()) {
-        (None, Some(person)) => question::registry(person)?,
+    let registry = match (text(matches, "registry"), dialogue.as_deref_mut()) {
+        (None, Some(dialogue)) => prompt::registry(dialogue)?,
         (given, _) => answer::registry(given.unwrap_or_default())?,
     };
     // External clients connect to a node's address, so default to local storage, which pins each broker to its node.
-    let storage = match (given_storage(matches)?, person) {
+    let storage = match (given_storage(matches)?, dialogue) {
         (Some(Storage::Local(_)), _) if nodes.is_empty() => return Err(answer::no_nodes(mode)),
         (Some(given), _) => given,
-        (None, Some(person)) => question::storage(person, !nodes.is_empty())?,
+        (None, Some(dialogue)) => prompt::storage(dialogue, !nodes.is_empty())?,
         (None, None) if nodes.is_empty() => Storage::Claim(String::new()),
         (None, None) => answer::path("")?,
     };
     let external = if nodes.is_empty() { Exposure::Inside } else { Exposure::NodePort };
     let schema = text(matches, "schema").map(str::to_owned);
     let language = text(matches, "lang").and_then(Language::parse).unwrap_or_else(io::language);
-    let file = written(matches).map_or("values.yaml".to_owned(), |path| shell_word(&path.display().to_string()));
+    let file = output_file(matches).map_or("values.yaml".to_owned(), |path| shell_word(&path.display().to_string()));
     Ok(Starter { language, name, namespace, file, mode, nodes, registry, storage, external, schema })
 }
 

@@ -7,7 +7,7 @@ use crate::output::MessageFormat;
 #[derive(Default)]
 struct Script {
     answers: VecDeque<&'static str>,
-    heard: String,
+    output: String,
 }
 
 impl Dialogue for Script {
@@ -16,7 +16,7 @@ impl Dialogue for Script {
     }
 
     fn print(&mut self, text: &str) {
-        self.heard.push_str(text);
+        self.output.push_str(text);
     }
 
     fn read_line(&mut self) -> Result<Option<String>, Diagnostics> {
@@ -25,15 +25,15 @@ impl Dialogue for Script {
 }
 
 fn ask(flags: &[&str], answers: &[&'static str]) -> (Result<Starter, Diagnostics>, String) {
-    let mut person = Script { answers: answers.iter().copied().collect(), heard: String::new() };
-    let matches = grammar(Command::new("init")).try_get_matches_from([&["init"], flags].concat()).expect("flags");
+    let mut dialogue = Script { answers: answers.iter().copied().collect(), output: String::new() };
+    let matches = define(Command::new("init")).try_get_matches_from([&["init"], flags].concat()).expect("flags");
     let session = Session::new(Caller::default(), MessageFormat::Text, false);
-    let starter = starter(&matches, Some(&mut person), &session);
-    (starter, person.heard)
+    let starter = starter(&matches, Some(&mut dialogue), &session);
+    (starter, dialogue.output)
 }
 
 #[test]
-fn every_answer_is_checked_and_asked_for_again() {
+fn an_invalid_answer_repeats_the_prompt() {
     let answers = [
         "perhaps",
         "yes",
@@ -49,7 +49,7 @@ fn every_answer_is_checked_and_asked_for_again() {
         "data",
         "/data/",
     ];
-    let (starter, heard) = ask(&[], &answers);
+    let (starter, output) = ask(&[], &answers);
     let starter = starter.expect("a starter");
     assert_eq!(starter.nodes, [("node1".to_owned(), "192.168.1.176".to_owned())]);
     assert_eq!(starter.registry, "r:5000");
@@ -64,20 +64,20 @@ fn every_answer_is_checked_and_asked_for_again() {
         "expected claim or local, found `disk`",
         "found `data`",
     ] {
-        assert!(heard.contains(reason), "{reason}\n{heard}");
+        assert!(output.contains(reason), "{reason}\n{output}");
     }
 }
 
 #[test]
-fn what_a_flag_gives_is_not_asked() {
-    let (starter, heard) =
+fn flags_skip_their_prompts() {
+    let (starter, output) =
         ask(&["--mode", "standalone", "--node", "a=b.example", "--registry", "", "--storage-class", "fast"], &[]);
     assert!(matches!(starter.expect("a starter").storage, Storage::Claim(class) if class == "fast"));
-    assert_eq!(heard, "");
+    assert_eq!(output, "");
 }
 
 #[test]
-fn answers_that_end_too_early_are_an_error() {
+fn early_end_of_input_is_an_error() {
     let (starter, _) = ask(&["--mode", "standalone", "--node", "a=b.example"], &[""]);
-    assert!(starter.expect_err("an error").iter().any(|found| found.message.contains("nothing is written")));
+    assert!(starter.expect_err("an error").iter().any(|error| error.message.contains("nothing is written")));
 }

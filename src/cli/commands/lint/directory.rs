@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use super::lint_together;
 use super::summary::{Reason, Skipped};
-use super::together;
 use crate::analysis::lint::{self, Relevance};
 use crate::cli::emit::Session;
 use crate::cli::io;
@@ -14,7 +14,8 @@ use crate::k8s::documents::{self, Pasted};
 use crate::pipeline::Linted;
 
 /// Path fragments that suggest RocketMQ, for files whose content cannot be read.
-const TELLING_NAMES: [&str; 7] = ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
+const ROCKETMQ_PATH_HINTS: [&str; 7] =
+    ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
 
 /// Lints the files under a directory.
 pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) -> Result<Vec<Linted>, Diagnostics> {
@@ -34,8 +35,8 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
     }
     for (path, reason) in &tree.failed_links {
         let message = say!("the symbolic link `{}` is not checked: {}", path.display(), reason);
-        let found = Diagnostic::error(code::FILE_NOT_CHECKED, message);
-        reader.unreadable(path, &found.help(say!("repair the link, or name its target on the command line")).into());
+        let error = Diagnostic::error(code::FILE_NOT_CHECKED, message);
+        reader.unreadable(path, &error.help(say!("repair the link, or name its target on the command line")).into());
     }
     let Reader { files, findings, .. } = reader;
     for (reason, paths) in [
@@ -54,18 +55,18 @@ pub(super) fn lint(session: &mut Session, root: &Path, skipped: &mut Skipped) ->
         session.details(&skipped.lines(io::language()));
         return Err(Diagnostic::error(code::NOTHING_TO_LINT, message).help(help).into());
     }
-    let mut linted = together(&session.sources, &files);
+    let mut linted = lint_together(&session.sources, &files);
     linted.push(Linted { findings, ..Linted::default() });
     Ok(linted)
 }
 
 /// Returns true for the `Chart.yaml` of a chart that does not use `rmq` values.
 fn is_third_party_chart(path: &Path) -> bool {
-    let is_ours = || {
+    let uses_rmq_values = || {
         let templates = io::search(&path.with_file_name("templates")).unwrap_or_default().files;
         templates.iter().filter_map(|file| io::read_file(file).ok()).any(|text| text.contains("\"rmq.values\""))
     };
-    path.ends_with("Chart.yaml") && !is_ours()
+    path.ends_with("Chart.yaml") && !uses_rmq_values()
 }
 
 fn digest(text: &str) -> String {
@@ -104,7 +105,7 @@ impl Reader<'_> {
             }
             Err(_) => return self.skipped.add(Reason::NotText, name),
         };
-        let is_failed_export = pasted.has_failure() && self.has_telling_name(path);
+        let is_failed_export = pasted.has_failure() && self.path_suggests_rocketmq(path);
         match if is_failed_export { Relevance::RocketMq } else { lint::relevance(&name, &pasted.text) } {
             Relevance::Empty => self.skipped.add(Reason::Empty, name),
             Relevance::Unrelated => self.skipped.add(Reason::Unrelated, name),
@@ -126,18 +127,19 @@ impl Reader<'_> {
     fn is_chart_values(&self, path: &Path) -> bool {
         let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.charts.contains(directory));
         let is_values = path.file_name().is_some_and(|name| name.to_string_lossy().contains("values"));
-        is_values && is_in_chart(path) || path.parent().is_some_and(|it| it.ends_with("ci") && is_in_chart(it))
+        is_values && is_in_chart(path)
+            || path.parent().is_some_and(|parent| parent.ends_with("ci") && is_in_chart(parent))
     }
 
-    fn has_telling_name(&self, path: &Path) -> bool {
+    fn path_suggests_rocketmq(&self, path: &Path) -> bool {
         let relative = path.strip_prefix(self.root).unwrap_or(path).to_string_lossy().to_lowercase();
-        TELLING_NAMES.iter().any(|name| relative.contains(name))
+        ROCKETMQ_PATH_HINTS.iter().any(|name| relative.contains(name))
     }
 
     /// Reports a file whose content is unknown: as an error if its path suggests RocketMQ, and otherwise as a warning.
     fn unreadable(&mut self, path: &Path, errors: &Diagnostics) {
         let is_too_large = errors.iter().any(|error| error.code == code::INPUT_TOO_LARGE);
-        let is_relevant = self.has_telling_name(path)
+        let is_relevant = self.path_suggests_rocketmq(path)
             || is_too_large && io::read_start(path).is_some_and(|start| !documents::is_foreign(&start));
         let severity = if is_relevant { Severity::Error } else { Severity::Warning };
         self.findings.extend(errors.iter().map(|error| Diagnostic { severity, ..error.clone() }).collect());

@@ -31,12 +31,12 @@ Examples:
   {program} lint --message-format github .     show findings at the lines of a pull request
 
 Exit codes: 0 nothing at or above `--deny` was found, 1 something was, 2 a file cannot be read.",
-    grammar,
+    define,
     run,
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
-fn grammar(command: Command) -> Command {
+fn define(command: Command) -> Command {
     let files = paths::searched(Arg::new("file").value_name("FILE"))
         .action(ArgAction::Append)
         .num_args(1..)
@@ -52,11 +52,11 @@ fn grammar(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let (mut named, mut parts, mut skipped) = (Vec::new(), Vec::new(), Skipped::default());
+    let (mut named, mut results, mut skipped) = (Vec::new(), Vec::new(), Skipped::default());
     let mut all = Linted::default();
     for path in ["file", "values"].into_iter().filter_map(|name| matches.get_many::<PathBuf>(name)).flatten() {
-        if !inputs::is_stdin(path) && io::is_folder(path) {
-            parts.extend(directory::lint(session, path, &mut skipped)?);
+        if !inputs::is_stdin(path) && io::is_directory(path) {
+            results.extend(directory::lint(session, path, &mut skipped)?);
         } else {
             let (file, notices) = inputs::read_stream(session, path)?;
             named.push(file);
@@ -65,21 +65,23 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
             }
         }
     }
-    parts.extend(together(&session.sources, &named));
-    for part in parts {
-        all.findings.extend(part.findings);
-        all.seen += part.seen;
-        all.unseen_said.extend(part.unseen_said);
-        all.left.extend(part.left);
+    results.extend(lint_together(&session.sources, &named));
+    for result in results {
+        all.findings.extend(result.findings);
+        all.seen += result.seen;
+        all.unseen_said.extend(result.unseen_said);
+        all.left.extend(result.left);
     }
     let files: Vec<SourceId> = session.sources.ids().collect();
-    let (findings, ignored) = findings(matches, &session.sources, &all, &named);
-    for (file, left) in &all.left {
-        skipped.add((*left).into(), session.sources.get(*file).map(|source| source.name.clone()).unwrap_or_default());
+    let (findings, ignored) = filter_findings(matches, &session.sources, &all, &named);
+    for (file, skip) in &all.left {
+        skipped.add((*skip).into(), session.sources.get(*file).map(|source| source.name.clone()).unwrap_or_default());
     }
     // The session masks the secrets of its inputs when it prints findings.
-    let places = findings.iter().flat_map(|it| it.location.into_iter().chain(it.labels.iter().map(|it| it.location)));
-    for file in places.map(|place| place.source).collect::<BTreeSet<_>>() {
+    let locations = findings
+        .iter()
+        .flat_map(|finding| finding.location.into_iter().chain(finding.labels.iter().map(|label| label.location)));
+    for file in locations.map(|location| location.source).collect::<BTreeSet<_>>() {
         session.inputs.push(Input::File(file));
         session.inputs.extend(pipeline::cluster_documents(&session.sources, file));
     }
@@ -94,65 +96,67 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 
 /// Lints files together. If two files define the same workload, as overlays do, each directory is linted separately.
 /// If the two files are in the same directory, each file there is linted separately.
-fn together(sources: &Sources, files: &[SourceId]) -> Vec<Linted> {
+fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<Linted> {
     let mut directories: BTreeMap<Option<&Path>, Vec<SourceId>> = BTreeMap::new();
     for file in files {
         let directory = sources.get(*file).and_then(|source| Path::new(&source.name).parent());
         directories.entry(directory).or_default().push(*file);
     }
-    let of_directory = |files: &Vec<SourceId>| {
+    let lint_directory = |files: &Vec<SourceId>| {
         let each = || files.iter().map(|file| pipeline::lint(sources, &[*file])).collect();
         pipeline::lint_unless_twins(sources, files).map_or_else(each, |linted| vec![linted])
     };
-    let whole = (directories.len() > 1).then(|| pipeline::lint_unless_twins(sources, files)).flatten();
-    whole.map_or_else(|| directories.values().flat_map(of_directory).collect(), |whole| vec![whole])
+    let combined = (directories.len() > 1).then(|| pipeline::lint_unless_twins(sources, files)).flatten();
+    combined.map_or_else(|| directories.values().flat_map(lint_directory).collect(), |combined| vec![combined])
 }
 
 /// Returns the sorted findings that are not suppressed, and the number of suppressed findings.
-fn findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named: &[SourceId]) -> (Diagnostics, usize) {
+fn filter_findings(matches: &ArgMatches, sources: &Sources, all: &Linted, named: &[SourceId]) -> (Diagnostics, usize) {
     let named: BTreeSet<&SourceId> = named.iter().collect();
-    let mut found = all.findings.clone();
-    for (file, left) in &all.left {
+    let mut reported = all.findings.clone();
+    for (file, skip) in &all.left {
         let at = Location { source: *file, span: Span::new(0, 0) };
-        if !named.contains(file) && *left == Left::ChartValues && lint::is_ambiguous(sources.text(*file)) {
+        if !named.contains(file) && *skip == Left::ChartValues && lint::is_ambiguous(sources.text(*file)) {
             let message =
                 say!("this file is not checked: it has several unknown keys, like the values of another chart");
             let help = say!("if these are values of `rmq`, `rmq render -f FILE` lists the unknown keys");
-            found.push(Diagnostic::warning(code::FILE_NOT_CHECKED, message).at(at).help(help));
+            reported.push(Diagnostic::warning(code::FILE_NOT_CHECKED, message).at(at).help(help));
         }
     }
-    let mut kept = lint::known(sources, &sources.ids().collect::<Vec<_>>(), &found);
+    let mut kept = lint::known(sources, &sources.ids().collect::<Vec<_>>(), &reported);
     let lists = texts(matches, "ignore");
-    let words = lists.iter().flat_map(|list| list.split(|it: char| it.is_whitespace() || ",;，".contains(it)));
+    let words = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
     for word in words.filter(|word| !word.is_empty()) {
         match lint::find_code(word) {
             Some(code) => kept.retain(|finding| finding.code != code),
             None => kept.push(lint::unknown_code(word)),
         }
     }
-    let count = |findings: &Diagnostics| findings.iter().filter(|it| it.code != code::IGNORE_WITHOUT_EFFECT).count();
-    let ignored = count(&found) - count(&kept);
-    let templates: Vec<SourceId> = all.left.iter().filter(|(_, left)| *left == Left::Template).map(|it| it.0).collect();
+    let count =
+        |findings: &Diagnostics| findings.iter().filter(|finding| finding.code != code::IGNORE_WITHOUT_EFFECT).count();
+    let ignored = count(&reported) - count(&kept);
+    let templates: Vec<SourceId> =
+        all.left.iter().filter(|(_, skip)| *skip == Left::Template).map(|(file, _)| *file).collect();
     let mut kept = pipeline::in_charts(sources, &kept, &templates);
     // A file that was given explicitly but cannot be checked is an error.
-    for (file, left) in all.left.iter().filter(|(file, _)| named.contains(file)) {
-        kept.push(left.refuse(sources, Location { source: *file, span: Span::new(0, 0) }));
+    for (file, skip) in all.left.iter().filter(|(file, _)| named.contains(file)) {
+        kept.push(skip.refuse(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
     // In a file of pasted terminal output, syntax errors are only symptoms, so drop them.
-    let is_cause = |found: &&Diagnostic| found.code == code::PASTED_TEXT && found.severity == Severity::Error;
-    let source = |found: &Diagnostic| found.location.map(|at| at.source);
+    let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
+    let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
     let explained: BTreeSet<_> = kept.iter().filter(is_cause).map(source).collect();
     let symptoms = [code::INVALID_YAML, code::NOT_A_MAPPING, code::OTHER_FORMAT];
-    kept.retain(|found| !symptoms.contains(&found.code) || !explained.contains(&source(found)));
+    kept.retain(|finding| !symptoms.contains(&finding.code) || !explained.contains(&source(finding)));
     kept.sort();
     (kept, ignored)
 }
 
 fn summary(all: &Linted, skipped: &Skipped, counts: &Counts<'_>) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    let unseen = all.unseen_said.iter().filter(|what| seen.insert(what.as_str()));
+    let unchecked = all.unseen_said.iter().filter(|object| seen.insert(object.as_str()));
     let mut lines: Vec<String> =
-        unseen.map(|what| language::message(&say!("Config keys are not checked in {}.", what))).collect();
+        unchecked.map(|object| language::message(&say!("Config keys are not checked in {}.", object))).collect();
     lines.extend(skipped.lines(io::language()));
     lines.push(if all.seen == 0 && counts.findings.is_empty() {
         language::message(&say!("No RocketMQ found in these files, so nothing was checked."))

@@ -30,8 +30,8 @@ pub(super) enum Reason {
 }
 
 impl From<Left> for Reason {
-    fn from(left: Left) -> Self {
-        match left {
+    fn from(skip: Left) -> Self {
+        match skip {
             Left::Template => Self::Template,
             Left::ChartValues => Self::ChartValues,
             Left::Compose => Self::Compose,
@@ -87,11 +87,11 @@ impl Skipped {
         let line = |(reason, paths): (&Reason, &Vec<String>)| {
             let named: Vec<&str> = paths.iter().take(MAX_NAMED).map(String::as_str).collect();
             let (named, rest) = (named.join(Said(", ", "、").text(language)), paths.len().saturating_sub(MAX_NAMED));
-            let frame = match rest {
+            let template = match rest {
                 0 => Said("Skipped ({}): {}", "已跳过（{}）：{}"),
                 _ => Said("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
             };
-            frame.with(language, &[reason.text().text(language), &named, &rest.to_string()])
+            template.with(language, &[reason.text().text(language), &named, &rest.to_string()])
         };
         self.0.iter().map(line).collect()
     }
@@ -112,20 +112,20 @@ pub(super) struct Counts<'a> {
 impl Counts<'_> {
     /// Returns a line such as `Checked 3 files, skipped 1: 1 error, 2 warnings, at 7 locations.`
     pub(super) fn line(&self, language: Language) -> String {
-        let count = |number: usize, one: Said, many: &'static str| {
-            if number == 1 { one } else { Said(many, one.1) }.with(language, &[&number.to_string()])
+        let count = |number: usize, singular: Said, plural: &'static str| {
+            if number == 1 { singular } else { Said(plural, singular.1) }.with(language, &[&number.to_string()])
         };
         let mut files = vec![count(self.checked, Said("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
         files.extend((self.skipped > 0).then(|| count(self.skipped, Said("skipped {}", "跳过 {} 个"), "skipped {}")));
         let groups = grouped::groups(self.findings);
         let mut parts = Vec::new();
-        for (severity, one, many) in [
+        for (severity, singular, plural) in [
             (Severity::Error, Said("{} error", "{} 个错误"), "{} errors"),
             (Severity::Warning, Said("{} warning", "{} 个警告"), "{} warnings"),
             (Severity::Info, Said("{} info", "{} 条提示"), "{} info"),
         ] {
             let number = groups.iter().filter(|group| group.first.severity == severity).count();
-            parts.extend((number > 0).then(|| count(number, one, many)));
+            parts.extend((number > 0).then(|| count(number, singular, plural)));
         }
         let locations = self.findings.iter().count();
         if locations == 0 {

@@ -8,7 +8,7 @@ use crate::cli::{args, io};
 /// The launcher's list of arguments, which this test generates.
 const LIST: &str = "edges/launcher/src/words/list.txt";
 
-const HEAD: &str = "\
+const HEADER: &str = "\
 # What follows a word of the command line, for the launcher: value, or a file or folder and what happens to it.
 # A test of the program writes it from the grammar: RMQ_BLESS=1 cargo test --lib
 ";
@@ -16,8 +16,8 @@ const HEAD: &str = "\
 /// Generates the list from the clap definitions: one line per argument that takes a value.
 fn list() -> String {
     let root = args::root("rmq");
-    let mut list = HEAD.to_owned();
-    for name in io::VARIABLES {
+    let mut list = HEADER.to_owned();
+    for name in io::ENV_VARS {
         writeln!(list, "* ${name} value").expect("a line");
     }
     describe(&mut list, "*", &root);
@@ -37,7 +37,7 @@ fn describe(list: &mut String, name: &str, command: &Command) {
     let mut position = 0;
     let positions = command.get_positionals().count();
     if command.get_arguments().any(|arg| arg.get_id() == "report") {
-        writeln!(list, "{name} ${} written", io::REPORT).expect("a line");
+        writeln!(list, "{name} ${} written", io::REPORT_ENV_VAR).expect("a line");
     }
     for arg in command.get_arguments().filter(|arg| arg.get_action().takes_values()) {
         assert!(arg.get_num_args().is_none_or(|number| number.min_values() == 1), "{name}: a value may be left out");
@@ -50,13 +50,13 @@ fn describe(list: &mut String, name: &str, command: &Command) {
             writeln!(list, "{name} last {}", kind(arg)).expect("a line");
             continue;
         }
-        for word in words(arg, position) {
-            writeln!(list, "{name} {word} {}", kind(arg)).expect("a line");
+        for spelling in spellings(arg, position) {
+            writeln!(list, "{name} {spelling} {}", kind(arg)).expect("a line");
         }
     }
 }
 
-fn words(arg: &Arg, position: usize) -> Vec<String> {
+fn spellings(arg: &Arg, position: usize) -> Vec<String> {
     if arg.is_positional() {
         let many =
             matches!(arg.get_action(), ArgAction::Append) || arg.get_num_args().is_some_and(|n| n.max_values() > 1);
@@ -85,7 +85,7 @@ fn kind(arg: &Arg) -> &'static str {
 }
 
 #[test]
-#[expect(clippy::disallowed_methods, reason = "a test is an edge")]
+#[expect(clippy::disallowed_methods, reason = "the test reads and writes a file")]
 fn the_launcher_knows_every_argument_that_names_a_file() {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(LIST);
     let list = list();

@@ -8,9 +8,9 @@ use crate::diagnostic::{Code, Diagnostic, Diagnostics, Severity};
 use crate::i18n::{Language, Said};
 use crate::values::{AntiAffinity, Mode, PersistenceType};
 
-use super::loss::Outage;
-use super::said;
-use super::steps::client;
+use super::hops::client;
+use super::labels;
+use super::outage::Outage;
 
 /// The content of a cluster diagram, independent of its layout.
 #[derive(Clone, Debug, Default)]
@@ -19,32 +19,32 @@ pub struct Picture {
     pub name: String,
     pub(super) namespace: Option<String>,
     pub(super) version: Option<String>,
-    pub(super) copies: Option<Copies>,
+    pub(super) replication: Option<Replication>,
     /// The nodes, one column each.
     pub(super) nodes: Vec<Node>,
     /// True if no anti-affinity spreads the brokers of a group across nodes.
     pub(super) is_one_node: bool,
     /// False for a config file, which has no information about nodes.
-    pub(super) is_placed: bool,
+    pub(super) has_placement: bool,
     /// The name servers and the controllers, one row each.
     pub(super) rows: Vec<Row>,
     pub(super) groups: Groups,
     /// Pods that can run on any node, such as proxies.
-    pub(super) loose: Vec<Pod>,
+    pub(super) unpinned: Vec<Pod>,
     /// One entry per client position, in the order of [`POSITIONS`].
     pub(super) clients: Vec<Client>,
     /// Warnings and errors that concern no single Pod. The field path of each selects its row.
     pub(super) findings: Vec<Diagnostic>,
     /// The names of the nodes and Pods whose failure is simulated.
-    pub(super) gone: Vec<String>,
+    pub(super) failed: Vec<String>,
 }
 
 /// The number of replicas of each message, and how many brokers can fail without stopping producers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Copies {
+pub(super) struct Replication {
     pub(super) count: u32,
-    pub(super) spare: u32,
-    pub(super) has_heir: bool,
+    pub(super) tolerated_failures: u32,
+    pub(super) has_failover: bool,
 }
 
 /// A Kubernetes node that the input names.
@@ -70,24 +70,24 @@ pub(super) struct Pod {
     pub(super) count: u32,
     pub(super) ports: Vec<Port>,
     /// The column of the Pod's node. Defaults to the Pod's index in its row.
-    pub(super) at: Option<usize>,
+    pub(super) column: Option<usize>,
     /// The findings about this Pod, most severe first.
-    pub(super) faults: Vec<Mark>,
-    pub(super) office: Option<Office>,
+    pub(super) findings: Vec<PodFinding>,
+    pub(super) role_change: Option<RoleChange>,
 }
 
 /// How the role of a broker changes in a simulated failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Office {
+pub(super) enum RoleChange {
     /// The broker was the master, and has failed.
-    Lost,
+    Demoted,
     /// The broker becomes the master.
-    Won,
+    Promoted,
 }
 
 /// A finding about one Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Mark {
+pub(super) struct PodFinding {
     pub(super) code: Code,
     pub(super) severity: Severity,
     pub(super) message: String,
@@ -95,23 +95,23 @@ pub(super) struct Mark {
     pub(super) line: usize,
 }
 
-impl Mark {
+impl PodFinding {
     /// Converts diagnostics with their line numbers: errors first, then warnings. Infos are dropped.
-    pub(super) fn all(found: &[(&Diagnostic, usize)]) -> Vec<Self> {
-        let of = |severity| found.iter().filter(move |(one, _)| one.severity == severity);
-        let mark = |(one, line): &(&Diagnostic, usize)| Self {
-            code: one.code,
-            severity: one.severity,
-            message: one.message.clone(),
+    pub(super) fn from_diagnostics(findings: &[(&Diagnostic, usize)]) -> Vec<Self> {
+        let with_severity = |severity| findings.iter().filter(move |(finding, _)| finding.severity == severity);
+        let convert = |(finding, line): &(&Diagnostic, usize)| Self {
+            code: finding.code,
+            severity: finding.severity,
+            message: finding.message.clone(),
             line: *line,
         };
-        of(Severity::Error).chain(of(Severity::Warning)).map(mark).collect()
+        with_severity(Severity::Error).chain(with_severity(Severity::Warning)).map(convert).collect()
     }
 }
 
 impl Pod {
-    pub(super) fn of(name: String, count: u32) -> Self {
-        Self { name, count, ports: Vec::new(), at: None, faults: Vec::new(), office: None }
+    pub(super) fn new(name: String, count: u32) -> Self {
+        Self { name, count, ports: Vec::new(), column: None, findings: Vec::new(), role_change: None }
     }
 
     /// Returns the name, followed by the replica count if there are several replicas.
@@ -150,13 +150,13 @@ pub(super) struct Client {
     /// The number of DNS names that need manual configuration.
     pub(super) names: usize,
     /// The labels of the two hops: the route lookup, then the connection to a broker.
-    pub(super) steps: [Said; 2],
+    pub(super) hops: [Said; 2],
     /// A condition that overrides the verdict.
     pub(super) outage: Option<Outage>,
 }
 
 /// Up to this many standalone brokers are drawn in one row.
-pub(super) const ROW: usize = 4;
+pub(super) const MAX_STANDALONE_IN_ROW: usize = 4;
 
 /// All client positions: the two that are drawn above the cluster, then the two below it.
 pub(super) const POSITIONS: [Position; 4] =
@@ -164,22 +164,25 @@ pub(super) const POSITIONS: [Position; 4] =
 
 impl Groups {
     /// Returns true if the brokers of a group replicate their messages.
-    pub(super) fn has_copies(&self) -> bool {
+    pub(super) fn is_replicated(&self) -> bool {
         self.mode.is_some_and(|mode| mode != Mode::Standalone)
     }
 }
 
 impl Picture {
     /// Builds the diagram of a cluster, and marks each finding in the row that it concerns.
-    pub fn of(cluster: &Cluster, found: &Diagnostics) -> Self {
+    pub fn of(cluster: &Cluster, findings: &Diagnostics) -> Self {
         let access = Access::from(cluster);
         let pods = |role| -> Vec<Pod> {
-            let all = access.endpoints.iter().chain(&access.services).filter(|one| one.role == role);
-            all.map(|one| pod(&access, one)).collect()
+            let all = access.endpoints.iter().chain(&access.services).filter(|endpoint| endpoint.role == role);
+            all.map(|endpoint| pod(&access, endpoint)).collect()
         };
-        let name_servers =
-            if cluster.has_embedded_controllers() { said::NAME_SERVERS_ELECT } else { said::NAME_SERVERS };
-        let rows = [(Role::NameServer, name_servers), (Role::Controller, said::CONTROLLERS)];
+        let name_servers = if cluster.has_embedded_controllers() {
+            labels::NAME_SERVERS_WITH_CONTROLLERS
+        } else {
+            labels::NAME_SERVERS
+        };
+        let rows = [(Role::NameServer, name_servers), (Role::Controller, labels::CONTROLLERS)];
         let rows = rows.map(|(role, title)| Row { role, title, pods: pods(role) });
         // Only the rendered manifests show how patches and source ranges affect clients: see `Self::checked`.
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
@@ -191,25 +194,29 @@ impl Picture {
             name: cluster.release.name.clone(),
             namespace: Some(cluster.release.namespace.clone()),
             version: Some(cluster.version.to_string()),
-            copies: Some(copies(cluster)),
+            replication: Some(replication(cluster)),
             nodes: cluster.nodes.iter().map(node).collect(),
             is_one_node: cluster.nodes.is_empty() && fits_one_node(cluster),
-            is_placed: true,
+            has_placement: true,
             rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
             groups: groups(cluster, &pods(Role::Broker)),
-            loose: loose(cluster, &access),
+            unpinned: unpinned_pods(cluster, &access),
             clients: POSITIONS.map(unchecked).into(),
-            findings: found.iter().filter(|one| one.severity > Severity::Info && one.path.is_some()).cloned().collect(),
-            gone: Vec::new(),
+            findings: findings
+                .iter()
+                .filter(|finding| finding.severity > Severity::Info && finding.path.is_some())
+                .cloned()
+                .collect(),
+            failed: Vec::new(),
         }
     }
 
     /// Replaces the client verdicts with those of `rmq addresses --from`, which checks Services and NetworkPolicies.
     #[must_use]
     pub fn checked(mut self, connectivity: &Connectivity) -> Self {
-        for own in &mut self.clients {
-            let checked = client(&connectivity.access, &connectivity.answer(own.position).reach);
-            *own = Client { outage: own.outage, ..checked };
+        for current in &mut self.clients {
+            let checked = client(&connectivity.access, &connectivity.answer(current.position).reach);
+            *current = Client { outage: current.outage, ..checked };
         }
         self
     }
@@ -228,8 +235,8 @@ impl Picture {
     }
 
     /// Returns the index of a Pod's node, given the Pod and its index in its row.
-    pub(super) fn node_of(&self, (place, pod): (usize, &Pod)) -> usize {
-        pod.at.unwrap_or(place) % self.node_count()
+    pub(super) fn node_index(&self, (index, pod): (usize, &Pod)) -> usize {
+        pod.column.unwrap_or(index) % self.node_count()
     }
 
     /// Returns the name that identifies a node in a simulated failure. Unnamed nodes are `node 1`, `node 2` and so on.
@@ -245,7 +252,7 @@ impl Picture {
 
     /// Returns the display name of a node, which is translated for unnamed nodes.
     pub(super) fn node_label(&self, number: usize, language: Language) -> String {
-        let unnamed = || said::NODE.with(language, &[&(number + 1).to_string()]);
+        let unnamed = || labels::NODE.with(language, &[&(number + 1).to_string()]);
         self.nodes.get(number).map_or_else(unnamed, |node| node.name.clone())
     }
 
@@ -255,33 +262,33 @@ impl Picture {
     }
 
     /// Returns the RocketMQ version and the namespace, as far as they are known.
-    pub(super) fn about(&self, language: Language) -> String {
+    pub(super) fn subtitle(&self, language: Language) -> String {
         match (&self.version, &self.namespace) {
-            (Some(version), Some(namespace)) => said::ABOUT.with(language, &[version, namespace]),
-            (None, Some(namespace)) => said::ABOUT_NAMESPACE.with(language, &[namespace]),
+            (Some(version), Some(namespace)) => labels::VERSION_AND_NAMESPACE.with(language, &[version, namespace]),
+            (None, Some(namespace)) => labels::NAMESPACE_ONLY.with(language, &[namespace]),
             (Some(version), None) => format!("RocketMQ {version}"),
             (None, None) => "RocketMQ".to_owned(),
         }
     }
 }
 
-impl Copies {
+impl Replication {
     /// Failover needs the brokers that must acknowledge a message (`min_acks`), and a quorum of the controllers.
-    pub(super) fn of(mode: Mode, count: u32, needs: u32, controllers: Option<u32>) -> Self {
-        let has_heir = matches!(mode, Mode::Dledger | Mode::Controller);
-        let brokers = if has_heir { count.saturating_sub(needs) } else { 0 };
+    pub(super) fn new(mode: Mode, count: u32, min_acks: u32, controllers: Option<u32>) -> Self {
+        let has_failover = matches!(mode, Mode::Dledger | Mode::Controller);
+        let brokers = if has_failover { count.saturating_sub(min_acks) } else { 0 };
         let controllers = controllers.filter(|_| mode == Mode::Controller).map(|all| all.saturating_sub(1) / 2);
-        Self { count, spare: brokers.min(controllers.unwrap_or(brokers)), has_heir }
+        Self { count, tolerated_failures: brokers.min(controllers.unwrap_or(brokers)), has_failover }
     }
 
     pub(super) fn text(self, language: Language) -> String {
-        let (count, spare) = (self.count.to_string(), self.spare.to_string());
-        match (self.count, self.spare) {
-            (1, _) => said::ONE_COPY.text(language).to_owned(),
-            _ if !self.has_heir => said::COPIES_TO_READ.with(language, &[&count]),
-            (_, 0) => said::COPIES_NONE_SPARE.with(language, &[&count]),
-            (_, 1) => said::COPIES_ONE_SPARE.with(language, &[&count]),
-            _ => said::COPIES.with(language, &[&count, &spare]),
+        let (count, tolerated_failures) = (self.count.to_string(), self.tolerated_failures.to_string());
+        match (self.count, self.tolerated_failures) {
+            (1, _) => labels::SINGLE_REPLICA.text(language).to_owned(),
+            _ if !self.has_failover => labels::REPLICAS_WITHOUT_FAILOVER.with(language, &[&count]),
+            (_, 0) => labels::REPLICAS_TOLERATE_NONE.with(language, &[&count]),
+            (_, 1) => labels::REPLICAS_TOLERATE_ONE.with(language, &[&count]),
+            _ => labels::REPLICAS.with(language, &[&count, &tolerated_failures]),
         }
     }
 }
@@ -292,9 +299,9 @@ fn fits_one_node(cluster: &Cluster) -> bool {
     is_single || *cluster.brokers.anti_affinity == AntiAffinity::None
 }
 
-fn copies(cluster: &Cluster) -> Copies {
-    let controllers = cluster.controllers.as_ref().map(|found| *found.replicas);
-    Copies::of(*cluster.mode, *cluster.brokers.replicas, Acknowledged::from(cluster).needs, controllers)
+fn replication(cluster: &Cluster) -> Replication {
+    let controllers = cluster.controllers.as_ref().map(|controllers| *controllers.replicas);
+    Replication::new(*cluster.mode, *cluster.brokers.replicas, Acknowledged::from(cluster).needs, controllers)
 }
 
 fn node(node: &crate::cluster::ClusterNode) -> Node {
@@ -302,22 +309,22 @@ fn node(node: &crate::cluster::ClusterNode) -> Node {
 }
 
 /// Strips the cluster name prefix from a Pod name.
-pub(super) fn short(cluster: &str, name: &str) -> String {
+pub(super) fn strip_cluster_name(cluster: &str, name: &str) -> String {
     name.strip_prefix(cluster).and_then(|rest| rest.strip_prefix('-')).unwrap_or(name).to_owned()
 }
 
 fn pod(access: &Access, endpoint: &Endpoint) -> Pod {
     let outside = endpoint.outside.as_ref().map(|outside| outside.port);
     let ports = vec![Port { inside: endpoint.port, outside }];
-    Pod { ports, ..Pod::of(short(&access.release.name, &endpoint.pod), 1) }
+    Pod { ports, ..Pod::new(strip_cluster_name(&access.release.name, &endpoint.pod), 1) }
 }
 
 /// Returns the label of a storage type, with a placeholder for the size.
-pub(super) fn store(kind: PersistenceType) -> Said {
+pub(super) fn storage_label(kind: PersistenceType) -> Said {
     match kind {
-        PersistenceType::Claim => said::VOLUME,
-        PersistenceType::Local | PersistenceType::HostPath => said::FOLDER,
-        PersistenceType::EmptyDir => said::NOTHING_KEPT,
+        PersistenceType::Claim => labels::VOLUME,
+        PersistenceType::Local | PersistenceType::HostPath => labels::DIRECTORY,
+        PersistenceType::EmptyDir => labels::EPHEMERAL,
     }
 }
 
@@ -326,42 +333,47 @@ fn groups(cluster: &Cluster, brokers: &[Pod]) -> Groups {
     let memory = cluster.brokers.process.memory.resources.requests.get("memory");
     let members = cluster.groups.first().map_or(1, |group| group.members.len()).max(1);
     // Standalone brokers usually run on different nodes, so draw them as one row.
-    let is_row = *cluster.mode == Mode::Standalone && cluster.nodes.is_empty() && brokers.len() <= ROW;
+    let is_row =
+        *cluster.mode == Mode::Standalone && cluster.nodes.is_empty() && brokers.len() <= MAX_STANDALONE_IN_ROW;
     let members = if is_row { brokers.len() } else { members };
     Groups {
         mode: Some(*cluster.mode),
         brokers: brokers.chunks(members).map(<[Pod]>::to_vec).collect(),
-        store: Some((store(persistence.r#type), Some(persistence.size.units()))),
+        store: Some((storage_label(persistence.r#type), Some(persistence.size.units()))),
         memory: memory.map(|memory| memory.units()),
     }
 }
 
-fn loose(cluster: &Cluster, access: &Access) -> Vec<Pod> {
+fn unpinned_pods(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     let ports = |role| -> Vec<Port> {
-        let own = access.services.iter().filter(|one| one.role == role);
-        own.flat_map(|one| pod(access, one).ports).collect()
+        let endpoints = access.services.iter().filter(|endpoint| endpoint.role == role);
+        endpoints.flat_map(|endpoint| pod(access, endpoint).ports).collect()
     };
-    let part = |role: Role, name: String, count: u32| Pod {
+    let workload_pod = |role: Role, name: String, count: u32| Pod {
         ports: ports(role),
-        ..Pod::of(short(&access.release.name, &name), count)
+        ..Pod::new(strip_cluster_name(&access.release.name, &name), count)
     };
     let release = &cluster.release.name;
-    let proxies = cluster.proxies.iter().map(|found| part(Role::Proxy, naming::proxies(release), *found.replicas));
-    let consoles = cluster.console.iter().map(|found| part(Role::Console, naming::console(release), *found.replicas));
+    let proxies =
+        cluster.proxies.iter().map(|workload| workload_pod(Role::Proxy, naming::proxies(release), *workload.replicas));
+    let consoles = cluster
+        .console
+        .iter()
+        .map(|workload| workload_pod(Role::Console, naming::console(release), *workload.replicas));
     let is_exporter = matches!(cluster.metrics, crate::cluster::Metrics::Exporter(_));
-    let exporter = is_exporter.then(|| part(Role::Exporter, naming::exporter(release), 1));
-    let toolbox = cluster.toolbox.iter().map(|_| part(Role::Toolbox, naming::toolbox(release), 1));
+    let exporter = is_exporter.then(|| workload_pod(Role::Exporter, naming::exporter(release), 1));
+    let toolbox = cluster.toolbox.iter().map(|_| workload_pod(Role::Toolbox, naming::toolbox(release), 1));
     proxies.chain(consoles).chain(exporter).chain(toolbox).collect()
 }
 
 /// Formats a size with the largest binary unit that keeps the number at or above 1.
-pub(super) fn amount(bytes: u64) -> String {
+pub(super) fn format_bytes(bytes: u64) -> String {
     let units = [("Pi", 50), ("Ti", 40), ("Gi", 30), ("Mi", 20), ("Ki", 10)];
     let Some((unit, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else { return bytes.to_string() };
     let tenths = (u128::from(bytes) * 10) >> shift;
     match (tenths / 10, tenths % 10) {
-        (whole, 0) => format!("{whole}{unit}"),
-        (whole, _) if whole >= 10 => format!("{whole}{unit}"),
-        (whole, tenth) => format!("{whole}.{tenth}{unit}"),
+        (integer, 0) => format!("{integer}{unit}"),
+        (integer, _) if integer >= 10 => format!("{integer}{unit}"),
+        (integer, tenth) => format!("{integer}.{tenth}{unit}"),
     }
 }

@@ -7,9 +7,9 @@ pub(super) type Point = (i32, i32);
 
 /// Accumulates SVG markup.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Pen(String);
+pub(super) struct SvgWriter(String);
 
-impl Pen {
+impl SvgWriter {
     pub(super) fn into_text(self) -> String {
         self.0
     }
@@ -21,18 +21,18 @@ impl Pen {
 
     pub(super) fn element(&mut self, name: &str, id: &str, text: &str) {
         // Writing to a String cannot fail.
-        let _ = write!(self.0, "<{name} id=\"{id}\">{}</{name}>", escaped(text));
+        let _ = write!(self.0, "<{name} id=\"{id}\">{}</{name}>", escape(text));
     }
 
     /// Adds the tooltip of the enclosing group.
     pub(super) fn title(&mut self, text: &str) {
-        let _ = write!(self.0, "<title>{}</title>", escaped(text));
+        let _ = write!(self.0, "<title>{}</title>", escape(text));
     }
 
     /// Adds text at a point. The CSS classes decide whether the point is its start, middle or end.
     pub(super) fn text(&mut self, (x, y): Point, text: &str, classes: &str) {
         let class = if classes.is_empty() { String::new() } else { format!(" class=\"{classes}\"") };
-        let _ = write!(self.0, "<text x=\"{x}\" y=\"{y}\"{class}>{}</text>", escaped(text));
+        let _ = write!(self.0, "<text x=\"{x}\" y=\"{y}\"{class}>{}</text>", escape(text));
     }
 
     pub(super) fn rect(&mut self, (x, y): Point, (width, height): Point, radius: i32, class: &str) {
@@ -42,29 +42,29 @@ impl Pen {
         );
     }
 
-    pub(super) fn path(&mut self, way: &str, classes: &str) {
-        let _ = write!(self.0, "<path d=\"{way}\" class=\"{classes}\"/>");
+    pub(super) fn path(&mut self, data: &str, classes: &str) {
+        let _ = write!(self.0, "<path d=\"{data}\" class=\"{classes}\"/>");
     }
 
-    pub(super) fn dot(&mut self, (x, y): Point, radius: i32, classes: &str) {
+    pub(super) fn circle(&mut self, (x, y): Point, radius: i32, classes: &str) {
         let _ = write!(self.0, "<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" class=\"{classes}\"/>");
     }
 
     /// Opens a `<g>` element. Attributes with an empty value are omitted.
-    pub(super) fn begin(&mut self, attributes: &[(&str, &str)]) {
+    pub(super) fn open_group(&mut self, attributes: &[(&str, &str)]) {
         self.0.push_str("<g");
         for (name, value) in attributes.iter().filter(|(_, value)| !value.is_empty()) {
-            let _ = write!(self.0, " {name}=\"{}\"", escaped(value));
+            let _ = write!(self.0, " {name}=\"{}\"", escape(value));
         }
         self.0.push('>');
     }
 
-    pub(super) fn end(&mut self) {
+    pub(super) fn close_group(&mut self) {
         self.0.push_str("</g>");
     }
 }
 
-fn escaped(text: &str) -> String {
+fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
@@ -72,7 +72,7 @@ fn escaped(text: &str) -> String {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Font {
     /// A proportional font.
-    Plain(i32),
+    Proportional(i32),
     /// A monospace font.
     Mono(i32),
 }
@@ -81,23 +81,23 @@ pub(super) enum Font {
 ///
 /// A character counts as 0.61 em in a monospace font and 0.58 em otherwise. A Chinese character counts as 1 em.
 pub(super) fn width(text: &str, font: Font) -> i32 {
-    let (size, share) = match font {
-        Font::Plain(size) => (size, 58),
+    let (size, em_percent) = match font {
+        Font::Proportional(size) => (size, 58),
         Font::Mono(size) => (size, 61),
     };
-    let hundredths: i32 = text.chars().map(|one| if one > '\u{2e80}' { 100 } else { share }).sum();
+    let hundredths: i32 = text.chars().map(|ch| if ch > '\u{2e80}' { 100 } else { em_percent }).sum();
     (hundredths * size + 99) / 100
 }
 
 /// Truncates a text with an ellipsis if it is wider than `max_width`.
-pub(super) fn fit(text: &str, room: i32, font: Font) -> String {
-    if width(text, font) <= room {
+pub(super) fn truncate(text: &str, max_width: i32, font: Font) -> String {
+    if width(text, font) <= max_width {
         return text.to_owned();
     }
     let mut kept: String = text.to_owned();
     while kept.pop().is_some() {
         let cut = format!("{kept}…");
-        if width(&cut, font) <= room {
+        if width(&cut, font) <= max_width {
             return cut;
         }
     }
@@ -109,22 +109,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_that_does_not_fit_ends_in_dots() {
-        for (text, room, want) in [
+    fn long_text_is_truncated_with_an_ellipsis() {
+        for (text, max_width, want) in [
             ("broker-0", 100, "broker-0"),
             ("broker-0", 40, "brok…"),
             ("节点一二三", 40, "节点…"),
             ("broker-0", 3, ""),
             ("", 0, ""),
         ] {
-            assert_eq!(fit(text, room, Font::Mono(12)), want, "{text} in {room}");
+            assert_eq!(truncate(text, max_width, Font::Mono(12)), want, "{text} in {max_width}");
         }
     }
 
     #[test]
-    fn nothing_of_a_text_is_markup() {
-        let mut pen = Pen::default();
-        pen.text((1, 2), "<a b=\"c\">&", "");
-        assert_eq!(pen.into_text(), "<text x=\"1\" y=\"2\">&lt;a b=&quot;c&quot;&gt;&amp;</text>");
+    fn text_is_escaped() {
+        let mut svg = SvgWriter::default();
+        svg.text((1, 2), "<a b=\"c\">&", "");
+        assert_eq!(svg.into_text(), "<text x=\"1\" y=\"2\">&lt;a b=&quot;c&quot;&gt;&amp;</text>");
     }
 }

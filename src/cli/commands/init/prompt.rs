@@ -60,7 +60,7 @@ pub(super) fn nodes(dialogue: &mut dyn Dialogue, mode: Mode) -> Result<Vec<(Stri
     let mut nodes = Vec::new();
     loop {
         let next = ask(dialogue, "", &say!("node {}:", nodes.len() + 1), |line| match line {
-            "" => answer::enough(&nodes, mode).map(|()| None),
+            "" => answer::check_node_count(&nodes, mode).map(|()| None),
             line => answer::node(line, &nodes).map(Some),
         })?;
         match next {

@@ -17,9 +17,9 @@ pub(super) const HOSTS: Subcommand = Subcommand {
 Examples:
   {program} hosts -f values.yaml -n mq
   {program} hosts -f values.yaml --set external.domain=mq.example.com",
-    grammar: inputs::grammar,
+    define: inputs::define,
     run: |matches, session| print(matches, session, Strategy::Hosts, PORT),
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
 pub(super) const ZONE: Subcommand = Subcommand {
@@ -29,9 +29,9 @@ pub(super) const ZONE: Subcommand = Subcommand {
 Examples:
   {program} zone -f values.yaml -n mq
   {program} zone -f values.yaml --port 5353",
-    grammar: with_port,
+    define: with_port,
     run: |matches, session| print(matches, session, Strategy::Zone, *matches.get_one("port").unwrap_or(&PORT)),
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
 pub(super) const REWRITE: Subcommand = Subcommand {
@@ -40,20 +40,20 @@ pub(super) const REWRITE: Subcommand = Subcommand {
     examples: "\
 Examples:
   {program} rewrite -f values.yaml -n mq",
-    grammar: inputs::grammar,
+    define: inputs::define,
     run: |matches, session| print(matches, session, Strategy::Rewrite, PORT),
-    ..Subcommand::PLAIN
+    ..Subcommand::EMPTY
 };
 
 fn with_port(command: Command) -> Command {
     let port = "Port of your other server blocks; default: 53";
-    inputs::grammar(command).arg(flags::option("port", "PORT", port).value_parser(value_parser!(u16).range(1..)))
+    inputs::define(command).arg(flags::option("port", "PORT", port).value_parser(value_parser!(u16).range(1..)))
 }
 
 fn print(matches: &ArgMatches, session: &mut Session, strategy: Strategy, port: u16) -> Result<(), Diagnostics> {
     let cluster = inputs::access(matches, session)?;
     let lines = cluster.and_then(|cluster| pipeline::coredns(&cluster, Some(strategy), port, io::language()));
-    io::write_stdout(&session.take(lines)?)?;
+    io::write_stdout(&session.check(lines)?)?;
     session.hint_on_terminal(&language::lines(AFTERWARDS));
     Ok(())
 }

@@ -11,47 +11,47 @@ use std::path::{Path, PathBuf};
 use crate::sys::place;
 
 /// Limits the retries after a concurrent run has removed our temporary file. Each run cleans up once, at its start.
-const TRIES: usize = 100;
+const MAX_ATTEMPTS: usize = 100;
 
 /// A file with a temporary name. It is removed on drop, unless it was renamed.
-pub(super) struct Part<'a> {
+pub(super) struct TempFile<'a> {
     path: PathBuf,
     text: &'a str,
 }
 
-impl<'a> Part<'a> {
-    pub(super) fn write(folder: &Path, text: &'a str) -> io::Result<Self> {
+impl<'a> TempFile<'a> {
+    pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
         // The name is random. If a name were reused after a cleanup, its first owner could rename our file.
         let number = RandomState::new().hash_one(0);
-        let path = folder.join(format!(".{number:016x}{}", place::ENDING));
+        let path = directory.join(format!(".{number:016x}{}", place::ENDING));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;
-        let part = Self { path, text };
-        file.write_all(text.as_bytes()).map(|()| part)
+        let temp_file = Self { path, text };
+        file.write_all(text.as_bytes()).map(|()| temp_file)
     }
 
     /// Moves the file to `to` with `rename`, which is `fs::rename` or an equivalent.
-    pub(super) fn put(mut self, to: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
-        for _ in 1..TRIES {
+    pub(super) fn persist(mut self, to: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
+        for _ in 1..MAX_ATTEMPTS {
             match rename(&self.path, to) {
                 Err(error) if error.kind() == ErrorKind::NotFound => {
                     self = Self::write(place::folder_of(&self.path), self.text)?;
                 }
-                done => return done,
+                result => return result,
             }
         }
         rename(&self.path, to)
     }
 }
 
-impl Drop for Part<'_> {
+impl Drop for TempFile<'_> {
     fn drop(&mut self) {
         let _ = fs::remove_file(&self.path);
     }
 }
 
 /// Removes temporary files left by killed runs. A concurrent run that loses its file writes it again.
-pub(super) fn clear(folder: &Path) {
-    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+pub(super) fn remove_stale(directory: &Path) {
+    for entry in fs::read_dir(directory).into_iter().flatten().flatten() {
         if entry.file_name().to_str().is_some_and(place::is_part) {
             let _ = fs::remove_file(entry.path());
         }

@@ -5,27 +5,27 @@ use std::ops::Range;
 use super::{Text, is_group, is_name};
 
 const QUOTES: [char; 3] = ['\\', '"', '\''];
-const BLANKS: [char; 2] = [' ', '\t'];
+const WHITESPACE: [char; 2] = [' ', '\t'];
 
 /// Returns the range of the value after `word`, if `word` is the key of a secret.
-pub(super) fn place(text: &str, word: &Range<usize>, kind: Text) -> Option<Range<usize>> {
+pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: Text) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
-    let value = value(name, rest, kind)?;
+    let value = value_after_key(name, rest, kind)?;
     if !(is_name(name) || kind == Text::Lines && name == "value") || is_group(name) && is_collection(value) {
         return None;
     }
     let start = text.len() - value.len();
     let opening = value.len() - value.trim_start_matches('\\').len();
     let secret = match value.get(opening..)?.chars().next().filter(|first| QUOTES.contains(first)) {
-        Some(quote) => start + opening + 1..closing(text, start + opening + 1, opening, quote),
+        Some(quote) => start + opening + 1..closing_quote(text, start + opening + 1, opening, quote),
         None => start..end_of_block(text, word.start, start),
     };
-    let is_plain = !is_name(name) && text.get(secret.clone()).is_some_and(is_for_java);
-    (!is_plain).then_some(secret)
+    let is_public = !is_name(name) && text.get(secret.clone()).is_some_and(is_jvm_options);
+    (!is_public).then_some(secret)
 }
 
 /// Returns true if the value has only JVM options. Secrets in them are detected by the names of the options.
-fn is_for_java(value: &str) -> bool {
+fn is_jvm_options(value: &str) -> bool {
     let is_option = |word: &str| {
         let is_known = ["-Xm", "-Xs", "-XX:", "-Xlog"].iter().any(|start| word.starts_with(start));
         is_known || word == "-server" || word.starts_with("-D") && word.contains('=')
@@ -36,20 +36,20 @@ fn is_for_java(value: &str) -> bool {
 }
 
 /// Returns the text from the start of a key's value, or `None` if no value follows the key.
-fn value<'a>(name: &str, rest: &'a str, kind: Text) -> Option<&'a str> {
-    let behind = rest.trim_start_matches(QUOTES);
-    let next = behind.trim_start_matches(BLANKS);
+fn value_after_key<'a>(name: &str, rest: &'a str, kind: Text) -> Option<&'a str> {
+    let after = rest.trim_start_matches(QUOTES);
+    let next = after.trim_start_matches(WHITESPACE);
     if let Some(value) = next.strip_prefix([':', '=']) {
-        return Some(value.trim_start_matches(BLANKS));
+        return Some(value.trim_start_matches(WHITESPACE));
     }
     if !name.starts_with('-') {
-        return Some(next).filter(|next| kind == Text::Lines && name != "value" && next.len() < behind.len());
+        return Some(next).filter(|next| kind == Text::Lines && name != "value" && next.len() < after.len());
     }
     // The argument of a command-line option may be a separate list item.
-    let next = behind.trim_start_matches([' ', '\t', '\r', '\n', ',']);
+    let next = after.trim_start_matches([' ', '\t', '\r', '\n', ',']);
     let argument = next.strip_prefix("- ").unwrap_or(next);
     let is_option = argument.trim_start_matches(QUOTES).starts_with('-');
-    Some(argument).filter(|argument| !is_option && argument.len() < behind.len())
+    Some(argument).filter(|argument| !is_option && argument.len() < after.len())
 }
 
 /// Returns true if a value is a mapping or a list of mappings.
@@ -62,12 +62,12 @@ fn is_collection(value: &str) -> bool {
 }
 
 /// Returns the end of the quoted string that starts at `from`. Its quotes are escaped with `depth` backslashes.
-fn closing(text: &str, from: usize, depth: usize, quote: char) -> usize {
+fn closing_quote(text: &str, from: usize, depth: usize, quote: char) -> usize {
     let rest = text.get(from..).unwrap_or_default();
     let is_closing = |at: &usize| {
-        let (inside, behind) = rest.split_at_checked(*at).unwrap_or_default();
+        let (inside, after) = rest.split_at_checked(*at).unwrap_or_default();
         let slashes = inside.len() - inside.trim_end_matches('\\').len();
-        let next = behind.chars().nth(1);
+        let next = after.chars().nth(1);
         let is_inside =
             |next: char| next == quote || !next.is_ascii() || next.is_ascii_alphanumeric() || "_-./:=".contains(next);
         !next.is_some_and(is_inside) && if depth == 0 { slashes % 2 == 0 } else { slashes == depth }

@@ -9,24 +9,25 @@ const ENCODED_BEGIN: &str = "LS0tLS1CRUdJTi";
 const ENCODED_PUBLIC: [&str; 2] = ["BDRVJU", "BQVUJM"];
 
 /// The prefixes of well-known keys and tokens: AWS, Alibaba Cloud, GitHub, GitLab, Google, Slack, and any JWT.
-const KEYS: [&str; 10] = ["AKIA", "ASIA", "LTAI", "ghp_", "ghs_", "github_pat_", "glpat-", "AIza", "xox", "eyJ"];
+const KEY_PREFIXES: [&str; 10] =
+    ["AKIA", "ASIA", "LTAI", "ghp_", "ghs_", "github_pat_", "glpat-", "AIza", "xox", "eyJ"];
 /// Shorter words are not treated as keys, even if they have a known prefix.
-const SHORTEST_KEY: usize = 16;
+const MIN_KEY_LENGTH: usize = 16;
 /// Limits the search for the `@` after a user name, which would otherwise take quadratic time on hostile input.
-const LONGEST_PASSWORD: usize = 512;
+const MAX_PASSWORD_LENGTH: usize = 512;
 
 /// Returns the range of the secret that starts with this word or follows it.
-pub(super) fn place(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
+pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     if name.ends_with(BEGIN) {
-        return private_key(rest).map(|length| word.end - BEGIN.len()..word.end + length);
+        return private_key_length(rest).map(|length| word.end - BEGIN.len()..word.end + length);
     }
-    if name.len() >= SHORTEST_KEY {
-        if let Some((before, behind)) = name.split_once(ENCODED_BEGIN) {
-            let is_public = ENCODED_PUBLIC.iter().any(|next| behind.starts_with(next));
-            return (!is_public).then(|| word.start + before.len()..word.end + encoded(rest));
+    if name.len() >= MIN_KEY_LENGTH {
+        if let Some((before, after)) = name.split_once(ENCODED_BEGIN) {
+            let is_public = ENCODED_PUBLIC.iter().any(|next| after.starts_with(next));
+            return (!is_public).then(|| word.start + before.len()..word.end + base64_length(rest));
         }
-        if KEYS.iter().any(|key| name.starts_with(key)) {
+        if KEY_PREFIXES.iter().any(|key| name.starts_with(key)) {
             return Some(word.start..word.end + end_of_word(rest));
         }
     }
@@ -36,7 +37,7 @@ pub(super) fn place(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
 }
 
 /// Returns the remaining length of a PEM private key. `rest` starts after its `BEGIN`.
-fn private_key(rest: &str) -> Option<usize> {
+fn private_key_length(rest: &str) -> Option<usize> {
     rest.split_once("-----").filter(|(label, _)| label.contains("PRIVATE"))?;
     let end = rest.find("-----END").map(|end| end + "-----END".len());
     let end = end.and_then(|end| Some(end + rest.get(end..)?.find("-----")? + 5));
@@ -44,14 +45,14 @@ fn private_key(rest: &str) -> Option<usize> {
 }
 
 /// Returns the length of the base64 text at the start of `rest`. Only complete lines count as continuation lines.
-fn encoded(rest: &str) -> usize {
-    let is_part = |letter: char| letter.is_ascii_alphanumeric() || letter.is_whitespace() || "+/=".contains(letter);
-    let Some(end) = rest.find(|letter| !is_part(letter)) else { return rest.len() };
+fn base64_length(rest: &str) -> usize {
+    let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || ch.is_whitespace() || "+/=".contains(ch);
+    let Some(end) = rest.find(|ch| !is_allowed(ch)) else { return rest.len() };
     rest.get(..end).and_then(|part| part.rfind('\n')).unwrap_or(end)
 }
 
 fn end_of_word(rest: &str) -> usize {
-    rest.find(|letter: char| letter.is_whitespace() || "\"'\\,;`{}[]()".contains(letter)).unwrap_or(rest.len())
+    rest.find(|ch: char| ch.is_whitespace() || "\"'\\,;`{}[]()".contains(ch)).unwrap_or(rest.len())
 }
 
 /// Finds the credentials after `Bearer` or `Basic`. Prose such as `basic settings` and `bearer token` is ignored.
@@ -59,7 +60,7 @@ fn credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
     let value = rest.trim_start_matches(' ');
     let start = rest.len() - value.len();
     let length = end_of_word(value);
-    let is_lower = value.get(..length)?.bytes().all(|letter| letter.is_ascii_lowercase());
+    let is_lower = value.get(..length)?.bytes().all(|ch| ch.is_ascii_lowercase());
     let is_prose = is_lower && (is_basic || value.starts_with("token"));
     (start > 0 && !is_prose).then(|| start..start + length)
 }
@@ -69,8 +70,8 @@ fn password(rest: &str) -> Option<Range<usize>> {
     if !rest.starts_with(':') {
         return None;
     }
-    let near = rest.get(..rest.floor_char_boundary(LONGEST_PASSWORD))?;
-    let word = near.split(|letter: char| letter.is_whitespace() || "\"'`".contains(letter)).next()?;
+    let near = rest.get(..rest.floor_char_boundary(MAX_PASSWORD_LENGTH))?;
+    let word = near.split(|ch: char| ch.is_whitespace() || "\"'`".contains(ch)).next()?;
     let (user, host) = word.rsplit_once('@')?;
     let start = match user.find("://") {
         Some(scheme) => scheme + 3 + user.get(scheme + 3..)?.find(':')? + 1,

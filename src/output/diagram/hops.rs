@@ -1,0 +1,71 @@
+//! Selects the labels for the hops from a client to a broker.
+
+use super::labels;
+use super::model::Client;
+use crate::cluster::model::Road;
+use crate::cluster::reach::{Access, Name, Position, Reach, Resolver, Verdict};
+use crate::cluster::{Advertised, Role};
+use crate::i18n::Said;
+use crate::values::Exposure;
+
+pub(super) fn client(access: &Access, reach: &Reach) -> Client {
+    let needs_setup = |name: &&Name| matches!(name.by, Resolver::ToldClusterDns | Resolver::HostsFile);
+    Client {
+        position: reach.position,
+        verdict: reach.verdict,
+        is_unsure: reach.is_unsure && reach.verdict != Verdict::Fails,
+        names: reach.names.iter().filter(needs_setup).count(),
+        hops: hops(access, reach),
+        outage: None,
+    }
+}
+
+/// Returns the labels of the two hops: the client queries a name server, then connects to the advertised broker.
+fn hops(access: &Access, reach: &Reach) -> [Said; 2] {
+    let uses_load_balancer = *access.external.exposure == Exposure::LoadBalancer;
+    if reach.verdict == Verdict::Fails {
+        return match access.road {
+            Road::Manifests if *access.external.advertise == Advertised::Service => [labels::INTERNAL_ADDRESSES; 2],
+            Road::Manifests => [labels::SERVERS_NOT_EXPOSED; 2],
+            Road::Values if uses_load_balancer => [labels::NO_LOAD_BALANCER_ADDRESS; 2],
+            Road::Values => [labels::NOT_EXPOSED; 2],
+        };
+    }
+    if reach.connections.iter().any(|connection| connection.role == Role::Proxy) {
+        let outside = access
+            .services
+            .iter()
+            .filter(|endpoint| endpoint.role == Role::Proxy)
+            .find_map(|endpoint| endpoint.outside.as_ref());
+        let is_at_node = outside.is_some_and(|outside| outside.is_node);
+        return [
+            if is_at_node { labels::PROXIES_AT_NODES } else { labels::PROXIES_AT_LOAD_BALANCER },
+            labels::PROXIES_TO_BROKERS,
+        ];
+    }
+    let first = match (reach.position.is_in_cluster(), uses_load_balancer) {
+        (true, _) => labels::SERVERS_BY_NAME,
+        (false, false) => labels::SERVERS_AT_NODES,
+        (false, true) => labels::SERVERS_AT_LOAD_BALANCER,
+    };
+    [first, broker_hop(access, reach, uses_load_balancer)]
+}
+
+fn broker_hop(access: &Access, reach: &Reach, uses_load_balancer: bool) -> Said {
+    if reach.verdict == Verdict::WorksWithNames {
+        return match reach.position {
+            Position::Outside => labels::BROKERS_IN_HOSTS,
+            Position::OtherCluster => labels::BROKERS_IN_OTHER_DNS,
+            Position::SameNamespace | Position::OtherNamespace => labels::BROKERS_IN_DNS,
+        };
+    }
+    let broker = reach.connections.iter().find(|connection| connection.role == Role::Broker);
+    let is_in_cluster = broker.is_some_and(|broker| broker.host.ends_with(&access.cluster_domain));
+    match () {
+        // A name without a dot is resolved through the DNS search list of the Pod.
+        () if reach.names.iter().any(|name| !name.name.contains('.')) => labels::BROKERS_BY_SERVICE,
+        () if is_in_cluster => labels::BROKERS_BY_POD,
+        () if uses_load_balancer => labels::BROKERS_AT_LOAD_BALANCERS,
+        () => labels::BROKERS_AT_NODES,
+    }
+}

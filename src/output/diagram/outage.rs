@@ -1,0 +1,132 @@
+//! Shows the conditions that affect clients: lint errors, simulated failures, and example nodes.
+
+use super::labels;
+use super::model::{Client, Picture, Pod, RoleChange};
+use crate::analysis::survival::{Assessment, CutOff, Outcome, Reason, Sending};
+use crate::cluster::model::{Fault, Model};
+use crate::cluster::reach::Verdict;
+use crate::diagnostic::{Code, Severity};
+use crate::i18n::Language;
+
+/// A condition that overrides the verdict of a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Outage {
+    /// Producers cannot send until the failed node or Pod recovers.
+    Stops,
+    /// This client may be disconnected, although others keep working.
+    CutOff,
+    /// The nodes are examples. The client works once the user enters real nodes.
+    ExampleNodes,
+    /// The error with this code prevents all clients from connecting.
+    Broken(Code),
+    /// The addresses are reachable, but the cluster has errors.
+    HasErrors,
+    /// Producers resume after a pause. Holds the maximum and the median in seconds, if they were measured.
+    Pause(Option<(u32, u32)>),
+}
+
+impl Outage {
+    pub(super) fn text(self, language: Language) -> String {
+        match self {
+            Self::Stops => labels::PRODUCERS_STOP.text(language).to_owned(),
+            Self::CutOff => labels::MAY_DISCONNECT.text(language).to_owned(),
+            Self::ExampleNodes => labels::NEEDS_REAL_NODES.text(language).to_owned(),
+            Self::Broken(code) => labels::BROKEN.with(language, &[&code.to_string()]),
+            Self::HasErrors => labels::HAS_ERRORS.text(language).to_owned(),
+            Self::Pause(None) => labels::PAUSE.text(language).to_owned(),
+            Self::Pause(Some((max, median))) => {
+                labels::MEASURED_PAUSE.with(language, &[&median.to_string(), &max.to_string()])
+            }
+        }
+    }
+}
+
+/// The codes of errors that break every client: no name server responds, or the advertised address is unreachable.
+const FATAL_CODES: [u16; 2] = [203, 510];
+
+impl Picture {
+    /// Marks all clients as waiting for real nodes, because the nodes in the values are examples.
+    #[must_use]
+    pub fn of_examples(self) -> Self {
+        self.with_outage(Some(Outage::ExampleNodes))
+    }
+
+    /// Overrides the client verdicts if any finding is an error.
+    pub(super) fn with_errors(self, findings: &[Fault]) -> Self {
+        let mut errors =
+            findings.iter().map(|entry| &entry.finding).filter(|finding| finding.severity == Severity::Error);
+        let broken = errors
+            .clone()
+            .find(|finding| FATAL_CODES.contains(&finding.code.number))
+            .map(|finding| Outage::Broken(finding.code));
+        self.with_outage(broken.or_else(|| errors.next().map(|_| Outage::HasErrors)))
+    }
+
+    fn with_outage(mut self, outage: Option<Outage>) -> Self {
+        for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
+            client.outage = outage;
+        }
+        self
+    }
+
+    /// Marks nodes and Pods as failed, and shows the outcome if it is known.
+    #[must_use]
+    pub fn without(self, failed: &[String], model: &Model, outcome: Option<&Outcome>) -> Self {
+        self.with_failures(failed, outcome, outcome.and_then(|outcome| outcome.usual_pause(model)))
+    }
+
+    /// Like [`Self::without`], but takes an assessment, which also knows whether the coordinator runs.
+    #[must_use]
+    pub fn after(self, failed: &[String], assessment: Option<&Assessment>) -> Self {
+        self.with_failures(failed, assessment.map(Assessment::outcome), assessment.and_then(Assessment::usual_pause))
+    }
+
+    fn with_failures(mut self, failed: &[String], outcome: Option<&Outcome>, usual_pause: Option<u32>) -> Self {
+        failed.clone_into(&mut self.failed);
+        let Some(outcome) = outcome else { return self };
+        for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
+            client.outage = match (client.outage, outage(client, outcome, usual_pause)) {
+                // A failure never improves an existing outage.
+                (Some(before @ Outage::Broken(_)), _) | (Some(before), None | Some(Outage::Pause(..))) => Some(before),
+                (_, after) => after,
+            };
+        }
+        if outcome.groups.iter().all(|group| matches!(group.reason, Reason::TakenOver | Reason::Untouched)) {
+            self.groups.brokers = self.groups.brokers.iter().map(|members| self.after_failover(members)).collect();
+        }
+        self
+    }
+
+    /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
+    fn after_failover(&self, members: &[Pod]) -> Vec<Pod> {
+        let is_failed = |member: (usize, &Pod)| self.is_failed(member.1, Some(self.node_index(member)));
+        let first = |has_failed: bool| members.iter().enumerate().position(|member| is_failed(member) == has_failed);
+        let change = first(true).zip(first(false));
+        let role_change = |index| match change? {
+            (demoted, _) if demoted == index => Some(RoleChange::Demoted),
+            (_, promoted) => (promoted == index).then_some(RoleChange::Promoted),
+        };
+        members.iter().enumerate().map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() }).collect()
+    }
+
+    /// Returns true if the Pod or its node has failed.
+    pub(super) fn is_failed(&self, pod: &Pod, node: Option<usize>) -> bool {
+        let node = node.map(|number| self.node_name(number));
+        self.failed.contains(&self.pod_name(pod)) || node.is_some_and(|node| self.failed.contains(&node))
+    }
+}
+
+fn outage(client: &Client, outcome: &Outcome, usual_pause: Option<u32>) -> Option<Outage> {
+    let is_by_proxy = client.hops.contains(&labels::PROXIES_TO_BROKERS);
+    let is_cut_off = outcome.cut_off.iter().any(|cause| match cause {
+        CutOff::AtBrokers | CutOff::AtProxies => !client.position.is_in_cluster(),
+        CutOff::NoProxy => is_by_proxy,
+        CutOff::NoNameServer => true,
+    });
+    match (outcome.sending, outcome.pause) {
+        (Sending::Stops, _) => Some(Outage::Stops),
+        _ if is_cut_off => Some(Outage::CutOff),
+        (Sending::GoesOn, 0) => None,
+        (Sending::GoesOn, max) => Some(Outage::Pause(usual_pause.map(|median| (max, median)))),
+    }
+}

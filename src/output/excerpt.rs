@@ -1,0 +1,176 @@
+//! Extracts the source excerpt for a diagnostic. Its size is bounded for any input.
+//!
+//! Masking secrets changes the text, so spans are recomputed. Text before a mask keeps its column.
+
+use std::ops::Range;
+
+use crate::diagnostic::redact::MASK;
+use crate::diagnostic::source::{Source, Span};
+
+/// Spans that are more lines apart than this get separate excerpts.
+const MAX_LINE_DISTANCE: usize = 30;
+/// Longer lines are not shown: they are machine-generated, and would fill the screen.
+const MAX_LINE_BYTES: usize = 8192;
+
+/// Consecutive source lines, with the spans to highlight in them.
+pub(super) struct Excerpt {
+    /// The 1-based number of the first line.
+    pub(super) first_line: usize,
+    pub(super) text: String,
+    /// The ranges in `text`, in the order of the requested spans.
+    pub(super) ranges: Vec<Range<usize>>,
+}
+
+/// A line with its secrets masked.
+struct MaskedLine {
+    text: String,
+    /// Each masked range of the original line, with the offset of its mask in `text`.
+    masks: Vec<(Range<usize>, usize)>,
+}
+
+/// Returns the ranges of free text to mask in a line, given the text above it.
+pub(super) type FindMasks<'a> = &'a dyn Fn(&str, &str) -> Vec<Range<usize>>;
+
+/// A span with the line in which it starts.
+struct LocatedSpan {
+    number: usize,
+    line_start: usize,
+    span: Span,
+}
+
+/// Returns true if two spans of one source fit into one excerpt.
+pub(super) fn fit_together(source: &Source, first: Span, second: Span) -> bool {
+    source.position(first.start).line.abs_diff(source.position(second.start).line) <= MAX_LINE_DISTANCE
+}
+
+/// Returns the excerpt that shows these spans, which must be near each other.
+///
+/// Returns `None` if the lines are blank, or if one of them is too long.
+pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_masks: FindMasks<'_>) -> Option<Excerpt> {
+    let marks: Vec<LocatedSpan> = spans.iter().map(|span| locate(source, *span)).collect();
+    let first = marks.iter().min_by_key(|mark| mark.number)?;
+    let last = marks.iter().max_by_key(|mark| mark.number)?;
+    let mut excerpt = Excerpt { first_line: first.number, text: String::new(), ranges: vec![0..0; marks.len()] };
+    let mut start = first.line_start;
+    for number in first.number..=last.number {
+        let masked = masked_line(&source.text, start, secrets, find_masks)?;
+        for (mark, range) in marks.iter().zip(&mut excerpt.ranges).filter(|(mark, _)| mark.number == number) {
+            let span = masked_range(&masked, start, mark.span);
+            *range = excerpt.text.len() + span.start..excerpt.text.len() + span.end;
+        }
+        excerpt.text.extend([&masked.text, "\n"]);
+        start = next_line(&source.text, start);
+    }
+    (!excerpt.text.trim().is_empty()).then_some(excerpt)
+}
+
+fn locate(source: &Source, span: Span) -> LocatedSpan {
+    let text = &source.text;
+    let offset = (span.start as usize).min(text.len());
+    let before = text.get(..offset).unwrap_or_default();
+    let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
+    LocatedSpan { number: source.position(span.start).line, line_start, span }
+}
+
+fn next_line(text: &str, start: usize) -> usize {
+    let rest = text.get(start..).unwrap_or_default();
+    rest.find('\n').map_or(text.len(), |newline| start + newline + 1)
+}
+
+/// Returns the masked line that starts at `start`, without its line break. A secret is masked to the end of the line.
+fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks<'_>) -> Option<MaskedLine> {
+    let (before, rest) = text.split_at_checked(start)?;
+    let line = rest.split(['\n', '\r']).next().unwrap_or_default();
+    let indent = line.len() - line.trim_start_matches(' ').len();
+    let overlapping = secrets.iter().map(|secret| secret.range()).filter(|secret| secret.start < start + line.len());
+    let overlapping = overlapping.filter(|secret| secret.end > start);
+    let first = overlapping.map(|secret| secret.start.checked_sub(start).unwrap_or(indent)).min();
+    let first = first.filter(|from| line.get(*from..).is_some_and(|secret| !secret.trim().is_empty()));
+    if first.unwrap_or(line.len()) > MAX_LINE_BYTES {
+        return None;
+    }
+    let mut ranges = find_masks(before, line.get(..first.unwrap_or(line.len()))?);
+    match (ranges.last_mut(), first) {
+        (Some(last), Some(from)) if last.end == from => last.end = line.len(),
+        _ => ranges.extend(first.map(|from| from..line.len())),
+    }
+    let (mut masked, mut end) = (MaskedLine { text: String::new(), masks: Vec::new() }, 0);
+    for range in ranges {
+        masked.text += line.get(end..range.start)?;
+        end = range.end;
+        masked.masks.push((range, masked.text.len()));
+        masked.text += MASK;
+    }
+    masked.text += line.get(end..)?;
+    Some(masked)
+}
+
+/// Maps a span to its range in the masked line. A span that overlaps a mask covers the whole mask.
+fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
+    let moved = |offset: u32, is_end: bool| {
+        let offset = (offset as usize).saturating_sub(start);
+        let moved = match masked.masks.iter().rfind(|(range, _)| range.start + usize::from(is_end) <= offset) {
+            Some((range, mask)) if is_end || offset >= range.end => {
+                mask + MASK.len() + offset.saturating_sub(range.end)
+            }
+            Some((_, mask)) => *mask,
+            None => offset,
+        };
+        masked.text.floor_char_boundary(moved)
+    };
+    let from = moved(span.start, false);
+    from..moved(span.end, true).max(from)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NONE: FindMasks<'_> = &|_, _| Vec::new();
+
+    #[test]
+    fn secrets_are_masked_in_every_line_they_touch() {
+        let text = "a: one\nb: |\n  two\n  three\nc: 1\n";
+        let secrets = [Span::new(3, 6), Span::new(10, 26)];
+        for (at, want) in [(0, "a: ********"), (7, "b: ********"), (12, "  ********"), (18, "  ********"), (26, "c: 1")]
+        {
+            assert_eq!(masked_line(text, at, &secrets, NONE).unwrap().text, want, "at {at}");
+        }
+    }
+
+    fn extract_spans(text: &str, spans: &[(usize, usize)]) -> (usize, String, Vec<String>) {
+        let source = Source { name: "a".into(), text: text.into() };
+        let spans: Vec<Span> = spans.iter().map(|(start, end)| Span::new(*start, *end)).collect();
+        let secrets: Vec<Span> = text.find("hunter2").map(|at| Span::new(at, at + 7)).into_iter().collect();
+        let excerpt = extract(&source, &spans, &secrets, NONE).expect("a window");
+        let highlighted =
+            excerpt.ranges.iter().map(|range| excerpt.text.get(range.clone()).unwrap().to_owned()).collect();
+        (excerpt.first_line, excerpt.text, highlighted)
+    }
+
+    #[test]
+    fn an_excerpt_has_the_lines_of_its_spans() {
+        assert_eq!(
+            extract_spans("a: 1\nb: 2\nc: 3\n", &[(10, 11), (5, 6)]),
+            (2, "b: 2\nc: 3\n".into(), vec!["c".into(), "b".into()])
+        );
+        assert_eq!(extract_spans("a: |\n  x\n  y\n", &[(0, 12)]), (1, "a: |\n".into(), vec!["a: |".into()]));
+    }
+
+    #[test]
+    fn a_span_covers_the_whole_mask() {
+        assert_eq!(extract_spans("password: hunter2", &[(12, 14)]).2, ["********"]);
+        assert_eq!(extract_spans("password: hunter2", &[(0, 17)]).2, ["password: ********"]);
+        assert_eq!(extract_spans("password: hunter2", &[(0, 8)]).2, ["password"]);
+    }
+
+    #[test]
+    fn blank_or_long_lines_have_no_excerpt() {
+        let source = Source { name: "a".into(), text: "a: 1\n\n".into() };
+        assert!(extract(&source, &[Span::new(6, 6)], &[], NONE).is_none());
+        assert!(extract(&source, &[Span::new(99, 120)], &[], NONE).is_none());
+        assert!(extract(&source, &[], &[], NONE).is_none());
+        let long = Source { name: "a".into(), text: "x".repeat(MAX_LINE_BYTES + 1) };
+        assert!(extract(&long, &[Span::new(5, 6)], &[], NONE).is_none());
+    }
+}

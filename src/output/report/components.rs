@@ -1,0 +1,127 @@
+//! The part of the report that lists the discovered RocketMQ components, with the evidence for each.
+
+use serde::Serialize;
+
+use super::{ObjectEntry, ReportWriter, Tongue, label_with_template};
+use crate::analysis::discovery::{Evidence, Found, Image, Part, Sign, Unsure, Workload};
+use crate::cluster::Role;
+use crate::diagnostic::source::{Lines, Position, SourceId, Sources};
+use crate::output::one_line;
+
+/// Appends one line per discovered component, and one per unclassified container.
+pub(super) fn push(out: &mut ReportWriter, sources: &Sources, inventory: &Found) {
+    let positions = EvidencePositions::new(sources, inventory);
+    for (component, workload) in components(inventory) {
+        let label = label_with_template(&workload.identity, workload.template.as_deref());
+        let container = component.container.as_ref();
+        let container =
+            container.map(|container| out.translator.format(", container {}", &[&one_line(&container.name)]));
+        let why = evidence_text(out.translator, &positions, &component.evidence);
+        let container = container.unwrap_or_default();
+        match role_template(component.role) {
+            Some(template) => out.push(template, &[&label, &container, &why]),
+            None => out.push("found {}: {}{}, because {}", &[component.role.word(), &label, &container, &why]),
+        }
+    }
+    for unclassified in &inventory.unsure {
+        let label = label_with_template(&unclassified.identity, unclassified.template.as_deref());
+        let (container, why) =
+            (one_line(&unclassified.container), evidence_text(out.translator, &positions, &unclassified.evidence));
+        out.push("unsure: {}, container {}: {}, but nothing tells which part it runs", &[&label, &container, &why]);
+    }
+}
+
+/// Returns the template for a role that has a Chinese name. Other roles are printed as they are.
+fn role_template(role: Role) -> Option<&'static str> {
+    match role {
+        Role::NameServer => Some("found name server: {}{}, because {}"),
+        Role::Controller => Some("found controller: {}{}, because {}"),
+        Role::Broker => Some("found broker: {}{}, because {}"),
+        Role::Proxy => Some("found proxy: {}{}, because {}"),
+        _ => None,
+    }
+}
+
+pub(super) fn components(inventory: &Found) -> impl Iterator<Item = (&Part, &Workload)> {
+    inventory.parts.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
+}
+
+/// The line index for the locations of evidence, which are all in the same source.
+pub(super) struct EvidencePositions<'a>(Option<(SourceId, Lines<'a>)>);
+
+impl<'a> EvidencePositions<'a> {
+    pub(super) fn new(sources: &'a Sources, inventory: &Found) -> Self {
+        let evidence = inventory.parts.iter().flat_map(|component| &component.evidence);
+        let mut evidence = evidence.chain(inventory.unsure.iter().flat_map(|unclassified| &unclassified.evidence));
+        let stream = evidence.find_map(|item| item.location).map(|location| location.source);
+        Self(stream.and_then(|stream| Some((stream, Lines::of(sources.get(stream)?)))))
+    }
+
+    fn get(&self, item: &Evidence) -> Option<Position> {
+        let (location, (stream, lines)) = (item.location?, self.0.as_ref()?);
+        (location.source == *stream).then(|| lines.position(location.span.start))
+    }
+}
+
+pub(super) fn evidence_text(translator: Tongue, positions: &EvidencePositions<'_>, evidence: &[Evidence]) -> String {
+    let reason = |item: &Evidence| {
+        let line = positions.get(item).map(|position| translator.format(" (line {})", &[&position.line.to_string()]));
+        translator.message(&item.text) + &line.unwrap_or_default()
+    };
+    evidence.iter().map(reason).collect::<Vec<_>>().join(&translator.format(", {}", &[]))
+}
+
+/// A discovered component, or a RocketMQ container whose role is unknown.
+#[derive(Serialize)]
+pub(super) struct ComponentEntry<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    role: Option<&'static str>,
+    object: ObjectEntry<'a>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    container: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    version: Option<String>,
+    because: Vec<EvidenceEntry<'a>>,
+}
+
+#[derive(Serialize)]
+struct EvidenceEntry<'a> {
+    sign: Sign,
+    text: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    line: Option<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    column: Option<usize>,
+}
+
+/// Returns the JSON entries of the discovered components, and those of the unclassified containers.
+pub(super) fn entries<'a>(
+    sources: &Sources,
+    inventory: &'a Found,
+) -> (Vec<ComponentEntry<'a>>, Vec<ComponentEntry<'a>>) {
+    let positions = EvidencePositions::new(sources, inventory);
+    let classified = |(component, workload): (&'a Part, &'a Workload)| ComponentEntry {
+        role: Some(component.role.word()),
+        object: ObjectEntry { identity: &workload.identity, template: workload.template.as_deref() },
+        container: component.container.as_ref().map(|container| container.name.as_str()),
+        version: component.image().and_then(Image::version).map(|version| version.to_string()),
+        because: evidence_entries(&positions, &component.evidence),
+    };
+    let unclassified = |unclassified: &'a Unsure| ComponentEntry {
+        role: None,
+        object: ObjectEntry { identity: &unclassified.identity, template: unclassified.template.as_deref() },
+        container: Some(&unclassified.container),
+        version: None,
+        because: evidence_entries(&positions, &unclassified.evidence),
+    };
+    (components(inventory).map(classified).collect(), inventory.unsure.iter().map(unclassified).collect())
+}
+
+fn evidence_entries<'a>(positions: &EvidencePositions<'_>, evidence: &'a [Evidence]) -> Vec<EvidenceEntry<'a>> {
+    let reason = |item: &'a Evidence| {
+        let position = positions.get(item);
+        let (line, column) = (position.map(|position| position.line), position.map(|position| position.column));
+        EvidenceEntry { sign: item.sign, text: &item.text, line, column }
+    };
+    evidence.iter().map(reason).collect()
+}
